@@ -3,12 +3,13 @@
  * - `says-synced`: a node calls a key synced only if a witness has committed each acknowledged write of its device that it has of the key.
  * - `stays-unsynced`: if a witness has had a key for a few quiet seconds, no node beside it calls the key unsynced.
  */
+
 import type { ClientRequest } from '../../src/core/client-requests.ts';
 import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
 import { covers, includes } from '../../src/core/dynamo/version/seen.ts';
 import type { Dot } from '../../src/core/ids.ts';
+import { SHORT_BYTES } from '../../src/core/message-contents.ts';
 import type { SyncedBy } from '../../src/core/notes/sync-note.ts';
-import { SHORT_BYTES } from '../../src/core/pacing/link-progress.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Host } from '../world/host.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { CollectionStore } from '../../src/collection/surroundings.ts';
 import { dotName } from '../../src/core/ids.ts';
-import { statesIn } from '../../src/core/pacing/contents.ts';
+import { statesIn } from '../../src/core/message-contents.ts';
 import { holdPrefix, openCollection, openStore, pageInvitation } from '../../src/index.ts';
 import { type Page, roomName } from './page.ts';
 import { clock, sleep } from './platform/clock.ts';

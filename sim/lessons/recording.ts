@@ -5,10 +5,10 @@
  */
 
 import { joinSeen, type Seen } from '../../src/core/dynamo/version/seen.ts';
+import type { Explanation } from '../../src/core/dynamo/view.ts';
 import type { Dot } from '../../src/core/ids.ts';
 import type { MessageType } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { Explanation } from '../../src/core/view.ts';
 import { type Row, rowsOf } from '../transcripts/page.ts';
 import type { TranscriptEntry } from '../transcripts/recorder.ts';
 import { Stage, type Staging } from '../transcripts/stage.ts';

@@ -72,7 +72,7 @@ function forestOf({ disk }: Host, partitions: number): MerkleForest {
   const forest = new MerkleForest();
   for (const key of disk.keys()) {
     const [position, entry] = [positionOf(key), disk.entry(key)];
-    forest.set(partitionOf(position, partitions), leafOf(position), key, textInTree(key, entry));
+    forest.set(partitionOf(position, partitions), leafOf(position), key, textInTree(entry));
   }
   return forest;
 }

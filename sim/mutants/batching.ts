@@ -26,7 +26,7 @@ export const batching: readonly Mutant[] = [
   {
     name: 'an owner is late for the time in which a get may wait',
     file: 'dynamo/coordinator/get.ts',
-    find: 'const gatheredMs = mayWait ? ROUND_TRIP_WAIT_MS : 0;',
+    find: 'const gatheredMs = mayWait ? env.pacing.batchedMs : 0;',
     replace: 'const gatheredMs = 0;',
     test: 'sim/scenarios/batching.test.ts',
   },

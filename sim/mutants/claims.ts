@@ -18,9 +18,9 @@ export const claims: readonly Mutant[] = [
   },
   {
     name: 'a node that reads its disk does not answer a list',
-    file: 'node.ts',
-    find: 'if (message.prefix !== undefined)',
-    replace: 'if (false)',
+    file: 'lists/keys/listing-answers.ts',
+    find: 'this.#parts.loader.whenPrefixKnown(prefix, () => this.#list(from, prefix, list));',
+    replace: 'this.#list(from, prefix, list);',
     test: 'src/store/requests/keys.test.ts',
   },
   {
@@ -102,7 +102,7 @@ export const claims: readonly Mutant[] = [
   },
   {
     name: 'the founder of a ring apart stays complete in the ring that it meets',
-    file: 'wiring/reactions.ts',
+    file: 'dynamo/reactions/ring-changes.ts',
     find: 'if (hasUnited &&',
     replace: 'if (false &&',
     test: 'sim/scenarios/former-owners.test.ts',

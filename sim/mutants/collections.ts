@@ -110,7 +110,7 @@ const ofHolds: readonly Change[] = [
   {
     name: 'hold: a delivered hint leaves its holder',
     file: 'dynamo/repair/hints.ts',
-    find: 'drop(key, this.#env.holds.keeps(key))',
+    find: 'drop(key, this.#env.copies.staysHere(key))',
     replace: 'drop(key)',
   },
   {

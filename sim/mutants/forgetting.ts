@@ -53,8 +53,8 @@ export const forgetting: readonly Mutant[] = [
   },
   {
     name: 'a write keeps the early date of a peer that is behind',
-    file: 'dynamo/replica/entrance.ts',
-    find: 'uptime.lagOf(peer) > env.options.times.day',
+    file: 'forgetting/clocks.ts',
+    find: 'this.#uptime.lagOf(peer) > this.#facts.options.times.day',
     replace: 'false',
     test: 'sim/scenarios/room-time.test.ts',
   },

@@ -26,7 +26,7 @@ const besideLockedPhones: readonly Change[] = [
   {
     name: 'locked phones: a page of gets leaves the keeper out',
     file: 'batching/multi-get.ts',
-    find: 'r > 0 ? [] : keptReadersOf(env)',
+    find: 'r > 0 ? [] : env.keptNodes.readers()',
     replace: '[]',
   },
 ];

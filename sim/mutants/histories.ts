@@ -22,7 +22,7 @@ export const histories: readonly Mutant[] = [
   {
     name: 'histories: a keeper does not announce free space',
     file: 'dynamo/repair/free-space.ts',
-    find: '!rest.isAsleep(peer)',
+    find: '!pacing.idle.isAsleep(peer)',
     replace: 'false',
     inHistories: {
       check: 'stays-unsynced',

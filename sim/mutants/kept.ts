@@ -11,13 +11,13 @@ const changes: readonly Change[] = [
   {
     name: 'a put does not wait for the kept node',
     file: 'dynamo/coordinator/put.ts',
-    find: 'if (awaitsKeptNode(this.#env, put)) return true;',
+    find: 'if (this.#env.keptNodes.areAwaited(put)) return true;',
     replace: '',
   },
   {
     name: 'a kept node counts as one of the N for W',
     file: 'dynamo/coordinator/put.ts',
-    find: 'tally.owners - acksBeyondN(this.#env, put).length;',
+    find: 'tally.owners - this.#env.keptNodes.acksBeyondN(put);',
     replace: 'tally.owners;',
   },
   {

@@ -12,8 +12,8 @@ const sentTwice: readonly Mutant[] = [
   {
     name: 'pacing: a copy carries a value that a put has taken along',
     file: 'dynamo/repair/outgoing.ts',
-    find: 'if (takesOffers(to) && sizeOf(versions) > unofferedBytes) this.#offer(call);',
-    replace: 'this.#parts.pacing.carried.lost(to); if (false) this.#offer(call);',
+    find: 'if (env.reach.isDirectPeer(to) && sizeOf(versions) > unofferedBytes) this.#offer(call);',
+    replace: 'env.pacing.carried.lost(to); if (false) this.#offer(call);',
     seed: 12,
   },
 ];

@@ -26,9 +26,9 @@ export const peers: readonly Mutant[] = [
   },
   {
     name: 'a node that stood still blames the others',
-    file: 'wiring/reactions.ts',
-    find: 'detector.stalled();',
-    replace: '',
+    file: 'wiring/listeners.ts',
+    find: 'stalled: [parts.roomTime, parts.detector,',
+    replace: 'stalled: [parts.roomTime,',
     test: 'sim/scenarios/membership.test.ts',
   },
   {
@@ -99,14 +99,14 @@ export const peers: readonly Mutant[] = [
   },
   {
     name: 'a visitor is a member at once',
-    file: 'dynamo/membership/lifecycle.ts',
+    file: 'devices/absence/lifecycle.ts',
     find: 'this.#isNeeded(patience, isPausing ? 0 : spareMembers)',
     replace: 'true',
     test: 'sim/scenarios/visitors.test.ts',
   },
   {
     name: 'a visitor that stays is never a member',
-    file: 'dynamo/membership/lifecycle.ts',
+    file: 'devices/absence/lifecycle.ts',
     find: ' || (!isPausing && this.#hasStayed && this.#hasPlace())',
     replace: '',
     seed: 2,
@@ -114,7 +114,7 @@ export const peers: readonly Mutant[] = [
   },
   {
     name: 'all visitors become members for one free place',
-    file: 'dynamo/membership/lifecycle.ts',
+    file: 'devices/absence/lifecycle.ts',
     find: 'Math.max(0, before - places + 1) * turnIntervals * times.gossip;',
     replace: '0;',
     test: 'sim/scenarios/visitors.test.ts',

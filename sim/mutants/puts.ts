@@ -50,7 +50,7 @@ export const puts: readonly Mutant[] = [
     file: 'dynamo/coordinator/put.ts',
     find: 'return writeOf(context, dot,',
     replace:
-      'return writeOf({ ...context, seen: [context.seen, this.#seenHere(key)].toSorted((a, b) => b.length - a.length)[0] }, dot,',
+      'return writeOf({ ...context, seen: [context.seen, this.#replica.state(key).seen].toSorted((a, b) => b.length - a.length)[0] }, dot,',
   },
   {
     name: 'a node acks a put without knowing all that the writer had seen',
@@ -101,8 +101,8 @@ export const puts: readonly Mutant[] = [
   },
   {
     name: 'a node that wakes ends its requests before it reads their answers',
-    file: 'wiring/reactions.ts',
-    find: 'this.#parts.env.timers.postponeAnswers(ms);',
+    file: 'dynamo/node.ts',
+    find: 'env.timers.postponeAnswers(ms);',
     replace: '',
     test: 'sim/scenarios/puts.test.ts',
   },

@@ -92,9 +92,9 @@ export const reads: readonly Mutant[] = [
   },
   {
     name: 'a long copy is sent again after each suspicion',
-    file: 'wiring/reactions.ts',
-    find: 'refusing.clear(peer);',
-    replace: 'refusing.clear(peer); this.#parts.pacing.lost(peer);',
+    file: 'wiring/listeners.ts',
+    find: 'outOfReach: [',
+    replace: 'outOfReach: [(peer) => parts.pacing.lost(peer),',
     test: 'sim/scenarios/slow-links.test.ts',
   },
   {
@@ -113,7 +113,7 @@ export const reads: readonly Mutant[] = [
   },
   {
     name: 'a renewed lease brings no news',
-    file: 'dynamo/replica/replica-answers.ts',
+    file: 'lists/watch/watch-answers.ts',
     find: 'if (isNews) this.#tellWatchers(key, [from], told === undefined);',
     replace: '',
   },

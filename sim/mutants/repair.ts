@@ -20,7 +20,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a hint for two is deleted after the first',
     file: 'dynamo/repair/hints.ts',
-    find: 'if (rest.length > 0 || this.#env.unsynced.needsEntry(key)) this.#replica.setHintFor(key, rest);\n    else this.#replica.drop(key, this.#env.holds.keeps(key));',
+    find: 'if (rest.length > 0 || this.#env.copies.needsEntry(key)) this.#replica.setHintFor(key, rest);\n    else this.#replica.drop(key, this.#env.copies.staysHere(key));',
     replace: 'if (rest.length >= 0) this.#replica.drop(key);',
     seed: 6,
   },
@@ -98,8 +98,8 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a comparison lists keys that are not on disk',
     file: 'dynamo/repair/anti-entropy-answers.ts',
-    find: 'const stored = this.#replica.uncommitted(key) === undefined && (',
-    replace: 'const stored = (',
+    find: 'stored: this.#replica.uncommitted(key) === undefined && isDurable',
+    replace: 'stored: isDurable',
     test: 'sim/scenarios/transfer.test.ts',
   },
   {
@@ -160,9 +160,9 @@ export const repair: readonly Mutant[] = [
   },
   {
     name: 'a comparison outlasts a change of the owners',
-    file: 'wiring/reactions.ts',
-    find: 'antiEntropy.ringChanged();',
-    replace: '',
+    file: 'wiring/listeners.ts',
+    find: 'parts.antiEntropy,\n    () => parts.pulls.ringChanged(',
+    replace: '() => parts.pulls.ringChanged(',
     test: 'sim/scenarios/changing-owners.test.ts',
   },
   {
@@ -182,7 +182,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a listing that is cut does not say so',
     file: 'dynamo/repair/anti-entropy-answers.ts',
-    find: 'more: left > 0',
+    find: 'more: all.length > entries.length',
     replace: 'more: false',
     test: 'sim/scenarios/siblings.test.ts',
   },

@@ -86,7 +86,7 @@ export const ring: readonly Mutant[] = [
   },
   {
     name: 'a removed member that is back does not join again',
-    file: 'dynamo/membership/lifecycle.ts',
+    file: 'devices/absence/lifecycle.ts',
     find: '    if (known) return;',
     replace: '    if (ring.n >= 0) return;',
     seed: 5,
@@ -94,15 +94,15 @@ export const ring: readonly Mutant[] = [
   },
   {
     name: 'a node has left before it has handed everything over',
-    file: 'wiring/reactions.ts',
-    find: 'if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedAntiEntropy.isHandedOver)) return;',
+    file: 'dynamo/reactions/joins-and-leaves.ts',
+    find: 'if (!isLast && !(isTold && handOff.hasHandedOverAll && env.forgetting.isHandedOver())) return;',
     replace: 'if (!isLast && !isTold) return;',
     seed: 1,
     needs: { faults: ['leave'] },
   },
   {
     name: 'a node has left before two others have it on disk',
-    file: 'wiring/reactions.ts',
+    file: 'dynamo/reactions/joins-and-leaves.ts',
     find: 'const isTold = !known.has(env.self) || membership.isTold;',
     replace: 'const isTold = known.size > 0;',
     test: 'sim/scenarios/membership.test.ts',
@@ -116,7 +116,7 @@ export const ring: readonly Mutant[] = [
   },
   {
     name: 'the last member leaves although a node could take over',
-    file: 'wiring/reactions.ts',
+    file: 'dynamo/reactions/joins-and-leaves.ts',
     find: '!isAwaited && isAlone &&',
     replace: '!isAwaited &&',
     test: 'sim/scenarios/last-members.test.ts',

@@ -4,7 +4,7 @@ import type { Change, Mutant } from './mutant.ts';
 const changes: readonly Change[] = [
   {
     name: 'a one-timer that is alone with the keeper joins',
-    file: 'dynamo/membership/lifecycle.ts',
+    file: 'devices/absence/lifecycle.ts',
     find: ' || !this.#isOfUse',
     replace: '',
   },
@@ -71,7 +71,7 @@ const changes: readonly Change[] = [
   {
     name: 'the first put of a visit does not wait for the keeper',
     file: 'dynamo/coordinator/put.ts',
-    find: '!tally.met && expectsKeptNode(env, put)',
+    find: '!tally.met && env.keptNodes.areExpected(put)',
     replace: 'false',
   },
   {

@@ -11,7 +11,7 @@ const changes: readonly Change[] = [
   {
     name: 'silence: a late request tries the members one after the other',
     file: 'dynamo/membership/silence.ts',
-    find: 'if (!rest.isAsleep(node)) this.reported(node);',
+    find: 'if (!pacing.idle.isAsleep(node)) this.reported(node);',
     replace: ';',
   },
   {

@@ -19,7 +19,7 @@ import type { Message, MessageOf, MessageType, PutOutcome } from '../../src/core
 import { RingNode } from '../../src/core/node.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { CoreView } from '../../src/core/view.ts';
-import type { Host } from '../world/host.ts';
+import type { CreateCore, Host } from '../world/host.ts';
 import type { Cut } from '../world/link.ts';
 import { nothingTracked } from '../world/operation-log.ts';
 import { makePlan } from '../world/plan.ts';
@@ -40,6 +40,8 @@ export interface Setup extends Partial<Omit<NodeOptions, 'self' | 'seed' | 'weig
   readonly weights?: readonly number[];
   /** The share of the pairs of tabs that can never link. The first node can link with all. */
   readonly missingLinks?: number;
+  /** By default, the product's node with all extensions. */
+  readonly core?: CreateCore;
 }
 
 /** A message that left its sender's core, or reached its receiver's. Times are simulated ms. */
@@ -105,6 +107,7 @@ export class Cluster {
       zones = 100,
       weights = [1],
       missingLinks = 0,
+      core = (of) => new RingNode(of),
       ...options
     }: Setup = {},
   ) {
@@ -130,7 +133,7 @@ export class Cluster {
         delay: 5,
         goodbye: 0,
       },
-      (of) => new RingNode(of),
+      core,
     );
     this.world.observe({
       stepped: (host, input, ready) => {

@@ -4,7 +4,7 @@
  */
 import { limits } from '../../src/core/limits.ts';
 import type { Message } from '../../src/core/message.ts';
-import { lengthOf } from '../../src/core/pacing/contents.ts';
+import { lengthOf } from '../../src/core/message-contents.ts';
 import type { Lane } from '../../src/wire/lanes.ts';
 
 /** The most bytes that a lane of a real link holds, see wire/frames.ts. */

@@ -4,6 +4,7 @@ import { GetPages } from './batching/multi-get.ts';
 import { PutPages } from './batching/multi-put.ts';
 import { PullAnswers } from './batching/pull-answers.ts';
 import { Pulls } from './batching/pulls.ts';
+import type { ClientRequest } from './client-requests.ts';
 import { defaultOptions } from './config.ts';
 import { OutVoting } from './devices/absence/out-voting.ts';
 import { Searches } from './devices/files/searches.ts';
@@ -23,15 +24,18 @@ import { Listings } from './lists/keys/listings.ts';
 import { PrefixWatches } from './lists/prefix/prefix-watches.ts';
 import { Subscriptions } from './lists/prefix/subscriptions.ts';
 import { Watches } from './lists/watch/watch.ts';
+import { WatchAnswers } from './lists/watch/watch-answers.ts';
 import type { Message, MessageType } from './message.ts';
 import { Inspections } from './monitoring/inspect.ts';
 import { RingNode } from './node.ts';
 import { PresenceExchange } from './presence/presence-exchange.ts';
+import type { Input } from './ready.ts';
 import { Group } from './routes/group/group.ts';
 import { ListedPeers } from './routes/group/listed-peers.ts';
 import { RelayRole } from './routes/relay/relay-role.ts';
 import { RelayedLinks } from './routes/relay/relayed-links.ts';
 import type { Answer, CallOwner, PeerPurpose } from './step/calls.ts';
+import type { Timer } from './step/timers.ts';
 import { compose } from './wiring/compose.ts';
 
 const peer = 'bbbbbbbbbbbb';
@@ -52,7 +56,7 @@ const receivers: {
   'store-page': [{ type: 'store-page', id: 1, states: [], strict: true }, 'PageAnswers'],
   'fetch-page': [{ type: 'fetch-page', id: 1, keys: [] }, 'PageAnswers'],
   load: [{ type: 'load', id: 1, key: 'k', dots: [] }, 'ReplicaAnswers'],
-  watch: [{ type: 'watch', key: 'k', lease: 0 }, 'ReplicaAnswers'],
+  watch: [{ type: 'watch', key: 'k', lease: 0 }, 'WatchAnswers'],
   changed: [{ type: 'changed', key: 'k', seen: [], live: [], settled: true }, 'Watches'],
   status: [
     { type: 'status', digest: '', stored: true, extras: [], hints: [], hidden: false, leaves: false, uptime: 0 },
@@ -114,6 +118,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
 const messageParts = [
   Group,
   ReplicaAnswers,
+  WatchAnswers,
   PageAnswers,
   Watches,
   Membership,
@@ -183,4 +188,76 @@ test('an answer to no call goes to no part', () => {
   parts.env.calls.end(id);
   one.step(1, { type: 'message', from: peer, message: { type: 'refused', id } });
   expect(taken).toEqual([]);
+});
+
+// The types make these lists complete.
+const inputs: Record<Input['type'], true> = {
+  opened: true,
+  entries: true,
+  message: true,
+  request: true,
+  written: true,
+  'write-failed': true,
+  read: true,
+  'peer-up': true,
+  'peer-down': true,
+  'peer-asleep': true,
+  'peer-awake': true,
+  unlinked: true,
+  crowd: true,
+  presence: true,
+  hidden: true,
+  wake: true,
+};
+const requests: Record<ClientRequest['kind'], true> = {
+  get: true,
+  put: true,
+  save: true,
+  inspect: true,
+  keys: true,
+  watch: true,
+  'watch-prefix': true,
+  hold: true,
+  release: true,
+  unwatch: true,
+  join: true,
+  leave: true,
+  remove: true,
+  inherit: true,
+  inherited: true,
+  unsynced: true,
+  'keeper-lost': true,
+  'witnesses-lost': true,
+  copied: true,
+  configure: true,
+};
+const timers: Record<Timer['kind'], true> = {
+  ping: true,
+  gossip: true,
+  probe: true,
+  silence: true,
+  join: true,
+  check: true,
+  hedge: true,
+  end: true,
+  lease: true,
+  presence: true,
+  prefix: true,
+  pull: true,
+  hints: true,
+  'anti-entropy': true,
+  note: true,
+  scrub: true,
+  unsynced: true,
+  slice: true,
+};
+
+test('a part has registered for each input, request, timer and call', () => {
+  const { handlers } = node().parts;
+  const lacking = (kinds: object, table: { has(kind: never): boolean }): string[] =>
+    Object.keys(kinds).filter((kind) => !table.has(kind as never));
+  expect(lacking(inputs, handlers.inputs)).toEqual([]);
+  expect(lacking(requests, handlers.requests)).toEqual([]);
+  expect(lacking(timers, handlers.timers)).toEqual([]);
+  expect(lacking(callers, handlers.callers)).toEqual([]);
 });

@@ -1,30 +1,18 @@
 /**
- * Read-only snapshots of a node's internal state, for monitoring, user interfaces and debugging: its members and ring, the keys that it
- * stores, a key's preference list, and the inputs of the sync state. Each snapshot is plain data, and is built at each call without side
- * effects.
+ * Adds to the snapshot of a Dynamo node (dynamo/view.ts) what the extensions know: visitors, relays, gateways, alarms, and the inputs of the
+ * sync state. Each snapshot is plain data, and is built at each call without side effects.
  */
 
-import type { RingTimes } from './config.ts';
-import { lengthOf } from './dynamo/ring/history.ts';
-import { positionOf } from './dynamo/ring/position.ts';
-import { primariesOf, type WalkStep, walk } from './dynamo/ring/preference.ts';
-import type { Actor, NodeId, Partition } from './ids.ts';
+import { type RingView, ringViewOf } from './dynamo/view.ts';
+import type { NodeId } from './ids.ts';
 import type { GatewayLoad } from './message.ts';
 import type { Alarm } from './monitoring/alarms.ts';
 import type { SyncedBy } from './notes/sync-note.ts';
-import type { Subsystems } from './wiring/compose.ts';
-
-/** How this node sees a member. */
-export type MemberStatus = 'up' | 'suspect' | 'unreachable' | 'hidden' | 'out' | 'left';
+import type { Subsystems } from './wiring/parts.ts';
 
 /** The state of this node, as plain data. The store adds links, signaling and latencies. */
-export interface CoreView {
-  readonly self: {
-    readonly id: NodeId;
-    readonly actor: Actor;
-    readonly epoch: number;
-    readonly zone: string;
-    readonly weight: number;
+export interface CoreView extends RingView {
+  readonly self: RingView['self'] & {
     /** Whether the node is a visitor ([MEM-7]). */
     readonly visits: boolean;
   };
@@ -36,98 +24,31 @@ export interface CoreView {
   readonly relayed: readonly { readonly peer: NodeId; readonly via: NodeId }[];
   /** In a crowd: the members within reach, and the gateways of this node if it is a visitor ([CROWD-1]). */
   readonly crowd: { readonly members: readonly GatewayLoad[]; readonly gateways: readonly NodeId[] } | undefined;
-  readonly members: readonly {
-    readonly id: NodeId;
-    readonly status: MemberStatus;
+  readonly members: readonly (RingView['members'][number] & {
     /** Whether its page was closed, and has not come back. */
     readonly closed: boolean;
-    readonly zone: string;
-    readonly weight: number;
-    /** When this node last heard from it; undefined if never. */
-    readonly heardAt: number | undefined;
-    readonly rttMs: number | undefined;
-  }[];
-  readonly ring: {
-    readonly partitions: number;
-    readonly hash: string;
-    readonly history: number;
-    /** The owner of each partition, '' for none. */
-    readonly owners: readonly NodeId[];
-    readonly primaries: readonly (readonly NodeId[])[];
-    readonly n: number;
-    readonly r: number;
-    readonly w: number;
-    /** The lamport of the last change of configuration, 0 if there was none ([CFG-1]). */
-    readonly version: number;
-    readonly times: RingTimes;
-  };
-  readonly hints: { readonly held: number; readonly bytes: number };
-  readonly repair: { readonly rounds: number; readonly sent: number };
-  readonly keys: number;
-  /** Partitions of which this node has data without being a primary. */
-  readonly extras: readonly Partition[];
+  })[];
+
   readonly alarms: readonly Alarm[];
 }
 
-/** A plain copy of a key is an `extra` if its partition belongs to other nodes. */
-export type HeldRole = 'primary' | 'hint' | 'extra';
-
-/** A key that this node stores, and why. */
-export interface Held {
-  readonly key: string;
-  readonly role: HeldRole;
-  /** Set for an `extra` that the node keeps because it holds the key's prefix, and does not hand over. */
-  readonly heldOnly?: true;
-}
-
-/** Where a key is stored, and why there. */
-export interface Explanation {
-  /** 32 hex digits. */
-  readonly position: string;
-  readonly partition: Partition;
-  readonly walk: readonly WalkStep[];
-}
-
 export function viewOf(parts: Subsystems): CoreView {
-  const { env, membership, lifecycle, replica, writer, antiEntropy, antiEntropyAnswers, alarms, crowd, gateways } =
-    parts;
-  const { ring, self, options, times } = env;
-  const { zone, weight } = ring.members.get(self) ?? options;
-  const { actor } = writer;
-  const { epoch } = replica;
-  const { partitions, hash, owners, n, r, w } = ring;
+  const { env, membership, lifecycle, outVoting, pullAnswers, alarms, crowd, gateways } = parts;
+  const view = ringViewOf(parts);
   return {
-    self: {
-      id: self,
-      actor,
-      epoch,
-      zone,
-      weight,
-      visits: lifecycle.isVisiting,
-    },
+    ...view,
+    self: { ...view.self, visits: lifecycle.isVisiting },
+    members: view.members.map((member) => ({
+      ...member,
+      closed: member.id !== env.self && outVoting.hasSaidGoodbye(member.id),
+    })),
+    repair: { ...view.repair, sent: view.repair.sent + pullAnswers.sent },
     isWaiting: membership.isWaiting,
-    members: [...ring.known].map((id) => memberOf(parts, id)),
-    visitors: env.reach.linked().filter((node) => !ring.members.has(node)),
+    visitors: env.reach.linked().filter((node) => !env.ring.members.has(node)),
     relayed: relayedOf(parts),
     crowd: crowd.isOn
       ? { members: crowd.isVisitor ? gateways.loads() : crowd.loads(), gateways: gateways.usable }
       : undefined,
-    ring: {
-      partitions,
-      hash,
-      owners,
-      n,
-      r,
-      w,
-      primaries: primariesOf(ring),
-      history: lengthOf(membership.history),
-      version: ring.config?.stamp[0] ?? 0,
-      times,
-    },
-    hints: { held: replica.hints.size, bytes: replica.hints.bytes },
-    repair: { rounds: antiEntropy.rounds, sent: antiEntropy.sent + antiEntropyAnswers.sent + parts.pullAnswers.sent },
-    keys: replica.size,
-    extras: env.inventory.extras(),
     alarms: alarms.raised,
   };
 }
@@ -137,28 +58,6 @@ function relayedOf({ env, relay }: Subsystems): CoreView['relayed'] {
     const via = relay.via(peer);
     return via !== undefined && env.reach.isUsable(peer) ? [{ peer, via }] : [];
   });
-}
-
-function memberOf(parts: Subsystems, id: NodeId): CoreView['members'][number] {
-  const { env, detector, outVoting } = parts;
-  const isSelf = id === env.self;
-  const { zone = '', weight = 0 } = env.ring.members.get(id) ?? {};
-  return {
-    id,
-    status: statusOf(parts, id),
-    closed: !isSelf && outVoting.hasSaidGoodbye(id),
-    zone,
-    weight,
-    heardAt: isSelf ? env.now : detector.heardAt(id),
-    rttMs: isSelf ? 0 : detector.roundTrip(id),
-  };
-}
-
-function statusOf({ env, membership, detector }: Subsystems, id: NodeId): MemberStatus {
-  if (env.ring.left.has(id)) return 'left';
-  if (env.ring.out.has(id)) return 'out';
-  const verdict = env.reach.isUsable(id) ? 'up' : detector.verdict(id);
-  return verdict === 'up' && membership.isHidden(id) ? 'hidden' : verdict;
 }
 
 /** The facts from which the store derives its sync state: whether this device's writes are safe on other devices ([SYNC-7]). */
@@ -214,17 +113,4 @@ export function syncViewOf({
     keeperRefusals: devices.keeper === undefined ? 0 : refusing.refusalsOf(devices.keeper),
     others,
   };
-}
-
-export function explanationOf({ env, replica }: Pick<Subsystems, 'env' | 'replica'>, key: string): Explanation {
-  const { partition } = replica.place(key);
-  return { position: positionOf(key), partition, walk: walk(env.ring, partition) };
-}
-
-export function* heldBy({ env, replica }: Pick<Subsystems, 'env' | 'replica'>): Generator<Held> {
-  for (const [key, { entry, partition }] of replica.keys()) {
-    if (entry.live.length === 0) continue;
-    const role = entry.hintFor.length > 0 ? 'hint' : env.placement.owns(partition) ? 'primary' : 'extra';
-    yield entry.heldOnly ? { key, role, heldOnly: true } : { key, role };
-  }
 }

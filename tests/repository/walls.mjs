@@ -11,9 +11,11 @@ export const layers = [
   // The pure core. Its parts get each other from the files that wire them together, and never import those.
   'src/core src/reconcile src/async',
   // The paper's Dynamo. Its ring and versions are in the first line, since messages and stored data are made of them.
-  'src/core/dynamo/capabilities',
+  'src/core/dynamo/{capabilities,extensions}',
   'src/core/dynamo/replica',
   'src/core/dynamo/coordinator src/core/dynamo/membership src/core/dynamo/repair',
+  'src/core/dynamo/reactions',
+  'src/core/dynamo/{node.ts,parts.ts,compose.ts,listeners.ts,environment.ts,view.ts}',
   // What browsers add.
   'src/core/capabilities',
   'src/core/forgetting src/core/monitoring src/core/pacing',
@@ -49,6 +51,9 @@ export const layers = [
 
 /** These import less than their layers allow: only their own files, and the given ones. */
 export const narrow = {
+  // The paper's Dynamo stands alone. It knows only the core's contract with its driver, and the helpers of a step.
+  'src/core/dynamo':
+    'src/core/{basics,step,notes,ids.ts,limits.ts,config.ts,ready.ts,client-requests.ts,message.ts,message-contents.ts,storage.ts}',
   // The server only introduces tabs, and knows nothing of their data.
   'src/server': 'src/wire/{signaling,validation,version.ts,base64.ts}',
   'signaling-server': 'src/{server,wire/signaling}',

@@ -27,6 +27,7 @@ test.for([
   ['src/core/dynamo/membership/a.ts', '../repair/anti-entropy.ts', '../coordinator/put.ts', '../../routes/a.ts'],
   ['src/core/dynamo/coordinator/a.ts', '../membership/a.ts', '../repair/anti-entropy.ts', '../../lists/a.ts'],
   ['src/core/dynamo/repair/a.ts', '../coordinator/get.ts', '../../devices/a.ts', '../../wiring/compose.ts'],
+  ['src/core/dynamo/node.ts', '../lists/a.ts', '../pacing/a.ts', '../capabilities/needs.ts', '../file-keys.ts'],
   ['src/core/capabilities/a.ts', '../wiring/environment.ts', '../wiring/compose.ts'],
   ['src/wire/a.ts', '../runtime/driver.ts', '../api/ports.ts', 'ws'],
   ['src/runtime/a.ts', '../browser/clock.ts', '../store/store.ts'],

@@ -8,6 +8,8 @@
 
 import type { ClientRequest, GetRequest, PutRequest } from '../client-requests.ts';
 import type { Limits } from '../limits.ts';
+import type { Input } from '../ready.ts';
+import type { Handlers } from '../step/handlers.ts';
 
 /** A request, and the id under which its client waits for the reply. */
 export interface Asked<R> {
@@ -36,6 +38,10 @@ export class Bulk {
     this.#ofGets = ofGets;
   }
 
+  register(on: Handlers): void {
+    on.requests.intercept(['get', 'put'], (request, { id, isBulk }) => isBulk === true && this.gather(id, request));
+  }
+
   /**
    * Adds the request to the next page. Returns false if it cannot go in one. A put with a given `dot` repeats an
    * existing write, as the import of an exported key does, and has other rules ([VER-6]).
@@ -51,6 +57,10 @@ export class Bulk {
     } else return false;
     if (this.#puts.length + this.#gets.length >= pageKeys) this.flush();
     return true;
+  }
+
+  inputArrives(input: Input): void {
+    if (input.type !== 'request' || !input.isBulk) this.flush();
   }
 
   /** Begins the requests that wait. */

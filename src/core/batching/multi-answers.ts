@@ -5,7 +5,9 @@
  * The invariant: a page of puts is acked only when all of it is on disk.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
+
 import type { Needs } from '../capabilities/needs.ts';
+import type { DynamoParts } from '../dynamo/parts.ts';
 import type { Entrance } from '../dynamo/replica/entrance.ts';
 import { pagedBytes } from '../dynamo/replica/message-bytes.ts';
 import type { Replica } from '../dynamo/replica/replica.ts';
@@ -15,6 +17,7 @@ import { sizeOf } from '../dynamo/version/state.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
 import type { KeyedState } from '../messages/prefix-messages.ts';
+import type { Handlers } from '../step/handlers.ts';
 
 /** How many refusals are remembered, so that a duplicate of the message is refused too. A duplicate comes within seconds, if at all. */
 const refusalsKept = 256;
@@ -44,6 +47,14 @@ export class PageAnswers {
     this.#replica = replica;
     this.#answers = answers;
     this.#entrance = entrance;
+  }
+
+  register(on: Handlers, { loader }: Pick<DynamoParts, 'loader'>): void {
+    on.messages.handle(['store-page', 'fetch-page'], (message, from) => {
+      const take = (): void => this.receive(from, message);
+      if (this.#replica.summary === undefined) take();
+      else loader.whenEachKnown('keys' in message ? message.keys : message.states.map(({ key }) => key), take);
+    });
   }
 
   /** If this node has started without loading its entries (see entry-loader.ts), the caller must have loaded those of the page's keys. */

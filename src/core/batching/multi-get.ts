@@ -12,7 +12,6 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { GetRequest } from '../client-requests.ts';
 import { lateAfter } from '../config.ts';
-import { keptReadersOf } from '../devices/kept/kept-answers.ts';
 import { Answers } from '../dynamo/coordinator/answers.ts';
 import { checkLater } from '../dynamo/coordinator/checks.ts';
 import { type Gets, outcomeOf } from '../dynamo/coordinator/get.ts';
@@ -22,9 +21,10 @@ import type { Replica } from '../dynamo/replica/replica.ts';
 import type { NodeId } from '../ids.ts';
 import type { KeyedState } from '../messages/prefix-messages.ts';
 import type { Answer, CallOwner } from '../step/calls.ts';
+import type { Handlers } from '../step/handlers.ts';
 import type { Asked } from './bulk.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'inventory' | 'pacing'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'inventory' | 'pacing' | 'keptNodes'>;
 
 interface PagedGet extends Asked<GetRequest> {
   readonly readers: readonly NodeId[];
@@ -49,6 +49,10 @@ export class GetPages implements CallOwner {
     this.#gets = gets;
     this.#writer = writer;
     this.#replica = replica;
+  }
+
+  register(on: Handlers): void {
+    on.callers.set('get-page', this);
   }
 
   request(asked: readonly Asked<GetRequest>[]): void {
@@ -85,7 +89,7 @@ export class GetPages implements CallOwner {
     const isReady = (node: NodeId): boolean => env.reach.isUsableDirectly(node) && !env.silence.isLate(node);
     const owners = primaries.slice(0, ring.n).filter(isReady);
     const needed = Math.min(r || ring.r, env.reach.copies);
-    const kept = r > 0 ? [] : keptReadersOf(env);
+    const kept = r > 0 ? [] : env.keptNodes.readers();
     if (owners.length < needed || !kept.every((node) => env.reach.isDirect(node))) return undefined;
     const rank = (node: NodeId): number => (node === self || kept.includes(node) ? 0 : 1);
     return [...new Set([...owners.sort((a, b) => rank(a) - rank(b)).slice(0, needed), ...kept])];

@@ -18,12 +18,12 @@ import { contextOf } from '../dynamo/version/state.ts';
 import { withLastWriters } from '../dynamo/version/writer-limit.ts';
 import type { NodeId } from '../ids.ts';
 import type { PagedState } from '../message.ts';
-import { lengthOf } from '../pacing/contents.ts';
-import { goesThroughHub } from '../routes/group/spread.ts';
+import { lengthOf } from '../message-contents.ts';
 import type { Answer, CallOwner } from '../step/calls.ts';
+import type { Handlers } from '../step/handlers.ts';
 import type { Asked } from './bulk.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'unsynced' | 'holds' | 'group'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'unsynced' | 'routes'>;
 
 interface PagedPut extends SentPut {
   /** The first N owners. Only their acks count towards W. */
@@ -57,6 +57,10 @@ export class PutPages implements CallOwner {
     this.#puts = puts;
   }
 
+  register(on: Handlers): void {
+    on.callers.set('put-page', this);
+  }
+
   request(asked: readonly Asked<PutRequest>[]): void {
     const paged = new Map<string, PagedPut>();
     for (const { client, request } of asked) {
@@ -81,7 +85,8 @@ export class PutPages implements CallOwner {
     const counted = primaries.slice(0, env.ring.n);
     const needed = Math.min(w || env.ring.w, env.reach.copies);
     // The hub forwards single puts to other tabs, but not pages. Such a put goes alone, so that a phone uploads it only once ([GROUP-4]).
-    const takesPage = (node: NodeId): boolean => env.reach.isUsableDirectly(node) && !goesThroughHub(env, key, node);
+    const takesPage = (node: NodeId): boolean =>
+      env.reach.isUsableDirectly(node) && !env.routes.goesThroughHub(key, node);
     if (counted.length < needed || !primaries.every(takesPage)) return undefined;
     const kept = primaries.filter((node) => env.placement.isKept(node));
     const write = this.#puts.begin(client, request);

@@ -8,12 +8,14 @@
 
 import { firstOf } from '../basics/sorted.ts';
 import type { Needs } from '../capabilities/needs.ts';
+import type { DynamoParts } from '../dynamo/parts.ts';
 import { pagedBytes } from '../dynamo/replica/message-bytes.ts';
 import type { Replica } from '../dynamo/replica/replica.ts';
 import type { ValueReader } from '../dynamo/replica/value-reader.ts';
 import { foundPartOf } from '../dynamo/version/state.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
+import type { Handlers } from '../step/handlers.ts';
 
 type Env = Needs<'out' | 'pacing' | 'reach'>;
 
@@ -33,6 +35,13 @@ export class PullAnswers {
     this.#env = env;
     this.#replica = replica;
     this.#values = values;
+  }
+
+  register(on: Handlers, { loader }: Pick<DynamoParts, 'loader'>): void {
+    on.messages.handle('pull', (pull, from) => {
+      if (this.#replica.summary) loader.whenAllKnown(() => this.receive(from, pull));
+      else this.receive(from, pull);
+    });
   }
 
   receive(from: NodeId, pull: MessageOf<'pull'>): void {

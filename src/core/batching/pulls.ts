@@ -11,6 +11,7 @@
  * Shortcut: a new owner on a phone gets 748 keys in 3.8 s and 281 kB, instead of 5.6 s and 552 kB.
  * Scenarios: sim/scenarios/pulls.test.ts.
  */
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { HandOff } from '../dynamo/repair/hand-off.ts';
 import type { Entrance } from '../dynamo/replica/entrance.ts';
@@ -18,6 +19,7 @@ import type { Replica } from '../dynamo/replica/replica.ts';
 import { partitionsOf } from '../dynamo/ring/preference.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
+import type { Handlers } from '../step/handlers.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'pacing'>;
 
@@ -82,6 +84,11 @@ export class Pulls {
     this.#neighbours = neighbours;
   }
 
+  register(on: Handlers): void {
+    on.messages.handle('page', (message, from) => this.receive(from, message));
+    on.timers.handle('pull', () => this.tick());
+  }
+
   isUnderWay(partition: Partition): boolean {
     return this.#underWay.has(partition);
   }
@@ -116,7 +123,7 @@ export class Pulls {
 
   #askForPages(peer: NodeId, pull: Pull): void {
     const { streams } = pull;
-    if (streams.size === 0 || !this.#env.reach.isDirect(peer)) return this.forget(peer);
+    if (streams.size === 0 || !this.#env.reach.isDirect(peer)) return this.outOfReach(peer);
     if (this.#yields(pull)) {
       pull.heardAt = this.#env.now;
       return;
@@ -147,7 +154,7 @@ export class Pulls {
     const stream = [...(pull?.streams ?? [])].find(({ state }) => state.kind === 'asking' && state.id === id);
     if (pull === undefined || stream === undefined) return;
     // A peer that gets no further would be asked for ever.
-    if (done === 0 && after <= stream.after) return this.forget(from);
+    if (done === 0 && after <= stream.after) return this.outOfReach(from);
     pull.heardAt = this.#env.now;
     stream.after = after;
     let write = 0;
@@ -169,7 +176,7 @@ export class Pulls {
         const { state } = stream;
         if (state.kind !== 'committing' || state.write !== write) continue;
         if (complete) this.#stored(pull, stream, state.done);
-        else this.forget(peer);
+        else this.outOfReach(peer);
       }
       this.#askForPages(peer, pull);
     }
@@ -188,13 +195,13 @@ export class Pulls {
     const { limits, times } = this.#env;
     for (const [peer, pull] of this.#pulls) {
       if (this.#env.pacing.isOverdue(peer, { dueAt: pull.heardAt + times.requestTimeout, bytes: limits.pageBytes }))
-        this.forget(peer);
+        this.outOfReach(peer);
       else this.#askForPages(peer, pull);
     }
   }
 
   /** Ends the pull from this peer. Comparisons bring whatever has not come. */
-  forget(peer: NodeId): void {
+  outOfReach(peer: NodeId): void {
     const pull = this.#pulls.get(peer);
     if (pull === undefined) return;
     this.#pulls.delete(peer);

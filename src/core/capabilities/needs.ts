@@ -1,43 +1,19 @@
 /**
- * Makes the dependencies of each part of a node visible in its type. The parts share services, called *capabilities*. Each part names those
- * that it uses, as in `Needs<'out' | 'reach'>`, and the compiler denies it the others. So a part without `out` sends nothing by itself, and
- * one without `timers` sets no timer.
+ * The capabilities that the parts beside the Dynamo layer may name: those of the layer (dynamo/capabilities/needs.ts), and a few more.
  */
 
-import type { Disk } from '../dynamo/capabilities/disk.ts';
 import type { Facts } from '../dynamo/capabilities/facts.ts';
-import type { Inventory } from '../dynamo/capabilities/inventory.ts';
-import type { Placement } from '../dynamo/capabilities/placement.ts';
-import type { Reach } from '../dynamo/capabilities/reach.ts';
+import type { Capabilities as DynamoCapabilities } from '../dynamo/capabilities/needs.ts';
+import type { Clocks } from '../dynamo/extensions/forgetting.ts';
 import type { Seen } from '../dynamo/version/seen.ts';
 import type { NodeId } from '../ids.ts';
-import type { Calls } from '../step/calls.ts';
-import type { Outbox } from '../step/outbox.ts';
-import type { Random } from '../step/random.ts';
-import type { Slices } from '../step/slices.ts';
-import type { Timers } from '../step/timers.ts';
-import type { Clocks } from './clocks.ts';
-import type { LinkPacing } from './link-pacing.ts';
 import type { Storing } from './storing.ts';
 
-/** Capabilities that change something. */
-interface Effects {
-  /** Sends, writes and replies. */
-  readonly out: Outbox;
-  readonly calls: Calls;
-  readonly timers: Timers;
-  readonly slices: Slices;
-  readonly random: Random;
-  readonly disk: Disk;
-}
-
-/** Capabilities that only answer questions, from the state of several parts. */
-interface Queries {
-  readonly clocks: Clocks;
-  readonly placement: Placement;
-  readonly storing: Storing;
-  readonly reach: Reach;
-  readonly inventory: Inventory;
+/** forgetting/clocks.ts implements it. */
+export interface NodeClocks extends Clocks {
+  readonly day: number;
+  dayOf(uptime: number): number;
+  readonly mayCloseSoon: boolean;
 }
 
 /** Narrow views of the few parts that many others ask. A part gets any other part by its constructor. */
@@ -63,17 +39,6 @@ export interface SharedParts {
     bringsKeysOf(peer: NodeId): boolean;
     isBehindHub(peer: NodeId): boolean;
   };
-  /** The failure detector's quick verdicts: see membership/silence.ts. */
-  readonly silence: {
-    isLate(peer: NodeId): boolean;
-    isSilent(peer: NodeId): boolean;
-    readonly isAnySilent: boolean;
-    isLongSilent(peer: NodeId): boolean;
-    usualMs(peer: NodeId): number;
-    missed(peer: NodeId): void;
-    pingOverdue(peer: NodeId): void;
-  };
-  readonly pacing: LinkPacing;
   readonly rest: {
     defers(peer: NodeId): boolean;
     readonly defersAll: boolean;
@@ -111,6 +76,6 @@ export interface SharedParts {
   };
 }
 
-type Capabilities = Effects & Queries & SharedParts;
+type Capabilities = DynamoCapabilities & SharedParts & { readonly clocks: NodeClocks; readonly storing: Storing };
 
 export type Needs<Name extends keyof Capabilities> = Facts & Pick<Capabilities, Name>;

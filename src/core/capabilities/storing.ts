@@ -14,9 +14,10 @@ import { type KeyState, sizeOf } from '../dynamo/version/state.ts';
 import { allFiles, fileOf, isChunk, isLongChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
 import type { OpenedEntry } from '../storage.ts';
+import { ChunkIndex } from './chunk-index.ts';
 
 export interface StoringSources {
-  readonly replica: { readonly heldOnly: ReadonlySet<string>; readonly index: { readonly hasFiles: boolean } };
+  readonly replica: { readonly heldOnly: ReadonlySet<string> };
   readonly holds: { covers(key: string): boolean; keeps(key: string): boolean };
   readonly subscriptions: { isWatched(prefix: string): boolean };
   readonly devices: { readonly by: string };
@@ -31,6 +32,7 @@ const isEntrusted = (origin: Origin): boolean =>
   origin.way === 'put' || origin.way === 'hint' || (origin.way === 'heir' && !origin.heldOnly);
 
 export class Storing {
+  readonly chunks = new ChunkIndex();
   readonly #facts: Facts;
   readonly #placement: Placement;
   readonly #sources: StoringSources;
@@ -83,9 +85,9 @@ export class Storing {
    * uploads its files there.
    */
   get collectedPrefix(): string | undefined {
-    const { replica, subscriptions, unsynced } = this.#sources;
+    const { subscriptions, unsynced } = this.#sources;
     // A member may own no record of a file. It then learns of files from the members that collect them.
-    const hasFiles = replica.index.hasFiles || subscriptions.isWatched(allFiles);
+    const hasFiles = this.chunks.hasFiles || subscriptions.isWatched(allFiles);
     return hasFiles && unsynced.isOn && this.storesAllFiles(this.#facts.self) ? allFiles : undefined;
   }
 

@@ -15,6 +15,7 @@ import { type Jump, noJump } from '../dynamo/replica/retention.ts';
 import type { Sighting } from '../dynamo/version/seen.ts';
 import type { RoomSummary } from '../notes/keeper-note.ts';
 import type { SlicedWork } from '../step/slices.ts';
+import type { ReapedSet } from './reaped-set.ts';
 
 type Env = Needs<'slices' | 'clocks'>;
 
@@ -23,7 +24,7 @@ const RECORDS_AT_ONCE = 2000;
 
 export class Forgetting {
   readonly #env: Env;
-  readonly #replica: Replica;
+  readonly #replica: Replica<ReapedSet>;
   readonly #loader: Pick<EntryLoader, 'loadAll'>;
   readonly #changed: (key: string) => void;
   /**
@@ -47,11 +48,21 @@ export class Forgetting {
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
 
   /** `changed`: tells the watchers of a key that it has lost a version. */
-  constructor(env: Env, replica: Replica, loader: Pick<EntryLoader, 'loadAll'>, changed: (key: string) => void) {
+  constructor(
+    env: Env,
+    replica: Replica<ReapedSet>,
+    loader: Pick<EntryLoader, 'loadAll'>,
+    changed: (key: string) => void,
+  ) {
     this.#loader = loader;
     this.#env = env;
     this.#replica = replica;
     this.#changed = changed;
+  }
+
+  /** A disk that has refused writes takes one again. It may have undone the forgetting, so the pass begins anew. */
+  writeEnded(_write: number, complete: boolean): void {
+    if (complete && this.#replica.isRefusing) this.clear();
   }
 
   /** The cutoff that has been applied to all entries. Undefined if any of them may need another pass. */

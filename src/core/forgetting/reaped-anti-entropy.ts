@@ -11,9 +11,10 @@
  * The invariant: a shard counts as told only after the peer has it on disk. A node with an empty set sends nothing.
  * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/old-rooms.test.ts.
  */
+
 import { backoff } from '../basics/backoff.ts';
-import type { Wait } from '../capabilities/link-pacing.ts';
 import type { Needs } from '../capabilities/needs.ts';
+import type { Wait } from '../dynamo/extensions/pacing.ts';
 import type { Replica } from '../dynamo/replica/replica.ts';
 import { keptNodesOf } from '../dynamo/ring/kept.ts';
 import { digestOf, type Seen } from '../dynamo/version/seen.ts';
@@ -21,9 +22,11 @@ import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { byFingerprint, type PeriodSummary } from '../messages/periods.ts';
 import type { RoomSummary } from '../notes/keeper-note.ts';
+import type { Handlers } from '../step/handlers.ts';
 import { REAPED_SHARDS } from '../storage.ts';
 import type { Forgetting } from './forgetting.ts';
 import { ReapedRound } from './reaped-comparison.ts';
+import type { ReapedSet } from './reaped-set.ts';
 
 type Env = Needs<'out' | 'calls' | 'random' | 'reach' | 'pacing' | 'holds'>;
 
@@ -61,7 +64,7 @@ const summaryOf = (records: Seen): PeriodSummary => [records.length, digestOf(re
 
 export class ReapedAntiEntropy {
   readonly #env: Env;
-  readonly #replica: Replica;
+  readonly #replica: Replica<ReapedSet>;
   readonly #forgetting: Forgetting;
   readonly #neighbours: Neighbours;
   readonly #requests = new Map<NodeId, OpenRequest>();
@@ -76,11 +79,15 @@ export class ReapedAntiEntropy {
   /** By peer, the pause after the last round. It doubles while the set keeps changing, as it does if a crowd writes one key. */
   readonly #pauses = new Map<NodeId, { readonly rounds: number; readonly until: number }>();
 
-  constructor(env: Env, replica: Replica, forgetting: Forgetting, neighbours: Neighbours) {
+  constructor(env: Env, replica: Replica<ReapedSet>, forgetting: Forgetting, neighbours: Neighbours) {
     this.#neighbours = neighbours;
     this.#env = env;
     this.#replica = replica;
     this.#forgetting = forgetting;
+  }
+
+  register(on: Handlers): void {
+    on.messages.handle(['reaped', 'reaped-ack'], (message, from) => this.receive(from, message));
   }
 
   /** The peer may come back with another disk. */

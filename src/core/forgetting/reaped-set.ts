@@ -16,6 +16,7 @@
 
 import { placeIn } from '../basics/sorted.ts';
 import { digest } from '../basics/utf8.ts';
+import type { Fate, Reaped } from '../dynamo/extensions/forgetting.ts';
 import {
   covers,
   dateOf,
@@ -38,7 +39,6 @@ import type { Outbox } from '../step/outbox.ts';
 import { REAPED_SHARDS, type ReapedShard } from '../storage.ts';
 import { Shard } from './reaped-shard.ts';
 
-type Fate = 'deleted' | 'overwritten';
 type Where = 'memory' | 'disk';
 
 /**
@@ -52,7 +52,7 @@ const deletionOf = (key: string): string => digest(`deletion: ${key}`);
 
 export const shardOf = (fingerprint: string): number => Number.parseInt(fingerprint.charAt(0), 16);
 
-export class ReapedSet {
+export class ReapedSet implements Reaped {
   readonly #out: Pick<Outbox, 'writeReaped'>;
   readonly #shards: readonly Shard[];
   readonly #writersMax: number;

@@ -157,7 +157,7 @@ export class Uptime {
     if (this.#isNew && this.lagOf(peer) < BREAK_MS) this.#hasHeardOfLag = true;
   }
 
-  lost(peer: NodeId): void {
+  peerDown(peer: NodeId): void {
     this.#peersBornAt.delete(peer);
   }
 

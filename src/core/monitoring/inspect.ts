@@ -10,6 +10,7 @@ import { type KeyState, versionAt } from '../dynamo/version/state.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import type { Answer, CallOwner } from '../step/calls.ts';
+import type { Handlers } from '../step/handlers.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach'>;
 
@@ -30,6 +31,11 @@ export class Inspections implements CallOwner {
   constructor(env: Env, loads: Loads) {
     this.#env = env;
     this.#loads = loads;
+  }
+
+  register(on: Handlers): void {
+    on.requests.handle('inspect', (request, { id }) => this.request(id, request));
+    on.callers.set('inspect', this);
   }
 
   request(client: number, { key, values }: Extract<ClientRequest, { kind: 'inspect' }>): void {

@@ -7,7 +7,7 @@
  * Tests: src/files/slow-connections.test.ts.
  */
 
-import type { LongAnswer } from '../capabilities/link-pacing.ts';
+import type { LongAnswer } from '../dynamo/extensions/pacing.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 

@@ -10,7 +10,7 @@
 import type { VersionMetadata } from '../dynamo/version/state.ts';
 import { dotName, type NodeId } from '../ids.ts';
 import type { Message } from '../message.ts';
-import { statesIn } from './contents.ts';
+import { statesIn } from '../message-contents.ts';
 import type { Convoy } from './link-progress.ts';
 
 /** A shorter value costs less than the messages that would avoid it. */
@@ -57,7 +57,7 @@ export class CarriedValues {
    * Whether to leave out a value that the peer has asked for, since it is crossing the link or has just done so. After its arrival it is left out
    * only once: a peer that asks a second time really lacks it.
    */
-  spare(peer: NodeId, key: string, version: VersionMetadata): boolean {
+  omit(peer: NodeId, key: string, version: VersionMetadata): boolean {
     const passage = this.#passageOf(peer, key, version);
     if (passage === undefined || passage.isSpared || !this.#isDirectPeer(peer)) return false;
     passage.isSpared = !this.isUnderWay(peer, key, version);

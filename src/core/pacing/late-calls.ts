@@ -2,8 +2,10 @@
  * On a slow connection, a request would time out or ask further nodes while its data is still in transit, and so congest the link even
  * more. This file postpones a request's timers while its links still deliver ([NET-14]), or while the keeper is waking.
  */
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
+import type { Handlers } from '../step/handlers.ts';
 import type { CallTimer } from '../step/timers.ts';
 import type { Pacing } from './pacing.ts';
 
@@ -19,8 +21,14 @@ interface Parts {
   readonly detector: { silentMs(peer: NodeId): number };
 }
 
+export const lateCalls = {
+  register(on: Handlers, parts: Parts): void {
+    on.timers.intercept(['check', 'hedge', 'end'], (timer) => postponeCall(parts, timer));
+  },
+};
+
 /** Called when a request's timer fires. If an answer may still be on its way, it sets the timer again and returns true. */
-export function postponeCall({ env, pacing, detector }: Parts, timer: CallTimer): boolean {
+function postponeCall({ env, pacing, detector }: Parts, timer: CallTimer): boolean {
   const { id, of, kind, dueAt = env.now } = timer;
   const wait = { id, dueAt, isAck: of === 'put' || of === 'put-page' };
   // The failure detector allows a busy link a longer silence. Only the request's final timeout shares that patience: the timer that asks a further

@@ -11,9 +11,6 @@
 import { SLOWEST } from '../limits.ts';
 import type { Message, MessageOf } from '../message.ts';
 
-/** A message of up to this many bytes always takes the control lane. */
-export const SHORT_BYTES = 2048;
-
 /**
  * Longer messages may take the control lane too, within a token bucket: up to `bytes` at once, refilled at `perMs`. Even the slowest link carries
  * that rate beside its pings.

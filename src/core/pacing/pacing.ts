@@ -7,17 +7,17 @@
  * Scenarios: sim/scenarios/slow-links.test.ts. docs/design/network.md has the reasons.
  */
 
-import type { LinkPacing, LongAnswer, Wait } from '../capabilities/link-pacing.ts';
 import type { Times } from '../config.ts';
+import type { LongAnswer, Wait } from '../dynamo/extensions/pacing.ts';
 import type { NodeId } from '../ids.ts';
 import { limits, SLOWEST } from '../limits.ts';
 import type { Message, MessageOf } from '../message.ts';
+import { lengthOf, SHORT_BYTES } from '../message-contents.ts';
 import type { Send } from '../ready.ts';
 import type { Calls } from '../step/calls.ts';
 import { AnswerQueue } from './answer-queue.ts';
 import { CarriedValues } from './carried-values.ts';
-import { lengthOf } from './contents.ts';
-import { LinkProgress, SHORT_BYTES } from './link-progress.ts';
+import { LinkProgress } from './link-progress.ts';
 
 /** In ms. No peer can hold a request up for longer. */
 const LONGEST_DELAY_MS = 600_000;
@@ -35,7 +35,7 @@ interface Parts {
   isDirectPeer(peer: NodeId): boolean;
 }
 
-export class Pacing implements LinkPacing {
+export class Pacing {
   readonly carried: CarriedValues;
   readonly #parts: Parts;
   readonly #links = new Map<NodeId, LinkProgress>();

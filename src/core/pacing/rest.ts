@@ -50,8 +50,11 @@ export class Rest {
    * Ends the rest, except in a mesh if only held keys have changed. There, a node's two neighbours store those keys too, so comparing with them
    * finds any missed change.
    */
-  keysChanged(changes: readonly { readonly key: string }[]): void {
-    const { now, holds } = this.#parts.env;
+  writeEnded(_write: number, complete: boolean, changes: readonly { readonly key: string }[]): void {
+    const { now, holds, zone } = this.#parts.env;
+    // A tab must fetch the keys that its disk has refused again, so its links leave their idle mode. The keeper need not: the tabs resend them.
+    if (!complete && changes.length > 0 && zone !== keeperZone) this.stir();
+    if (!complete) return;
     if (changes.length > 0) this.#stirredAt = now;
     if (changes.some(({ key }) => !holds.covers(key))) this.mesh.stir();
   }

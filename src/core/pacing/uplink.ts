@@ -7,10 +7,11 @@
  * Shortcut: a phone has synced a photo after 6.7 s instead of 12.6 s.
  * Scenarios: sim/scenarios/meetings.test.ts.
  */
+
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
-import { SHORT_BYTES } from './link-progress.ts';
+import { SHORT_BYTES } from '../message-contents.ts';
 
 const ANY = Number.POSITIVE_INFINITY;
 

@@ -19,6 +19,7 @@ import { keepersOf } from '../dynamo/ring/kept.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PresenceEntry } from '../message.ts';
 import type { OwnPresence } from '../ready.ts';
+import type { Handlers } from '../step/handlers.ts';
 import { bytesOfEntry, Subscriber } from './subscriber.ts';
 import { Subscription } from './subscription.ts';
 
@@ -60,6 +61,12 @@ export class PresenceExchange {
   constructor(env: Env, detector: Detector) {
     this.#env = env;
     this.#detector = detector;
+  }
+
+  register(on: Handlers): void {
+    on.inputs.handle('presence', ({ own }) => this.setOwn(own));
+    on.messages.handle('presence', (message, from) => this.receive(from, message));
+    on.timers.handle('presence', () => this.round());
   }
 
   /** The client has opened presence or set its state; undefined if it has closed presence. */

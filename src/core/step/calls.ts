@@ -26,13 +26,13 @@ const peerPurposes = [
 /** The part of a node that made a call. */
 export type PeerPurpose = (typeof peerPurposes)[number];
 
-const answers = ['stored', 'refused', 'lacking', 'fetched', 'fetched-page', 'loaded'] as const;
-const answerTypes: ReadonlySet<string> = new Set(answers);
+export const answerTypes = ['stored', 'refused', 'lacking', 'fetched', 'fetched-page', 'loaded'] as const;
+const answers: ReadonlySet<string> = new Set(answerTypes);
 
 /** The answers to a call. */
-export type Answer = MessageOf<(typeof answers)[number]>;
+export type Answer = MessageOf<(typeof answerTypes)[number]>;
 
-export const isAnswer = (message: Message): message is Answer => answerTypes.has(message.type);
+export const isAnswer = (message: Message): message is Answer => answers.has(message.type);
 
 /** A part that makes calls to peers. */
 export interface CallOwner {
@@ -41,6 +41,10 @@ export interface CallOwner {
   suspected?(peer: NodeId, id: number): void;
   /** From now on, the call does not wait for silent peers (membership/silence.ts). One of its own may have just become silent. */
   passSilent?(id: number): void;
+  /** The call's timer `hedge` has fired: other nodes are asked as well. */
+  hedge?(id: number): void;
+  /** Its timer `end` has fired: the call ends with what it has. */
+  end?(id: number): void;
 }
 
 interface Call {

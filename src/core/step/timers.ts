@@ -38,7 +38,7 @@ export type Timer =
   | { readonly kind: 'hints' }
   | { readonly kind: 'presence' }
   | { readonly kind: 'anti-entropy' }
-  | { readonly kind: 'alive' }
+  | { readonly kind: 'note' }
   | { readonly kind: 'unsynced' }
   | { readonly kind: 'scrub' }
   | { readonly kind: 'slice' };

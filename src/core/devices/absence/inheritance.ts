@@ -8,23 +8,40 @@
 
 import type { Needs } from '../../capabilities/needs.ts';
 import type { ClientRequest } from '../../client-requests.ts';
+import type { DynamoParts } from '../../dynamo/parts.ts';
 import type { Entrance } from '../../dynamo/replica/entrance.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import type { Forgetting } from '../../forgetting/forgetting.ts';
+import type { ReapedSet } from '../../forgetting/reaped-set.ts';
+import type { Handlers } from '../../step/handlers.ts';
 
 export class Inheritance {
   readonly #env: Needs<'out'>;
-  readonly #replica: Replica;
+  readonly #replica: Replica<ReapedSet>;
   readonly #forgetting: Forgetting;
   readonly #entrance: Entrance;
   /** By request, the writes that it waits for. */
   readonly #waiting = new Map<number, Set<number>>();
 
-  constructor(env: Needs<'out'>, replica: Replica, forgetting: Forgetting, entrance: Entrance) {
+  constructor(env: Needs<'out'>, replica: Replica<ReapedSet>, forgetting: Forgetting, entrance: Entrance) {
     this.#env = env;
     this.#replica = replica;
     this.#forgetting = forgetting;
     this.#entrance = entrance;
+  }
+
+  register(
+    on: Handlers,
+    { env, loader, membership, handOff }: Pick<DynamoParts, 'env' | 'loader' | 'membership' | 'handOff'>,
+  ): void {
+    on.requests.handle('inherit', (request, { id }) => loader.whenAllKnown(() => this.request(id, request)));
+    on.requests.handle('inherited', ({ node, history }, { id }) => {
+      membership.inherited(id, node, history);
+      // The other owners do not know that this node has taken over data, so it begins the comparisons.
+      handOff.mayLack(env.reach.linked());
+      env.events.emit('historyMayHaveChanged');
+      env.events.emit('mayBeBehind');
+    });
   }
 
   request(id: number, { states, reaped }: Extract<ClientRequest, { kind: 'inherit' }>): void {

@@ -25,6 +25,7 @@ import { keptNodesOf } from '../../dynamo/ring/kept.ts';
 import type { NodeId } from '../../ids.ts';
 import type { MessageOf } from '../../message.ts';
 import { spareMembers } from '../../routes/crowd/crowd.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Attendance } from './attendance.ts';
 
 type Env = Needs<'out' | 'clocks' | 'placement' | 'reach'>;
@@ -64,6 +65,10 @@ export class OutVoting {
     this.#env = env;
     this.#detector = detector;
     this.#attendance = attendance;
+  }
+
+  register(on: Handlers): void {
+    on.messages.handle(['absence', 'absence-vote'], (message, from) => this.receive(from, message));
   }
 
   /** This node was stalled: it has seen nothing of the time that has passed. */

@@ -32,8 +32,8 @@ export class ChunkHandOff {
 
   /** The application no longer *holds* (keeps a local copy of) this prefix: marks its chunks as owed, unless another held prefix covers them. */
   release(prefix: string): void {
-    const { env, replica } = this.#parts;
-    this.#owe((key) => key.startsWith(prefix) && !env.holds.covers(key), replica.index.chunksAt(prefix));
+    const { env } = this.#parts;
+    this.#owe((key) => key.startsWith(prefix) && !env.holds.covers(key), env.storing.chunks.at(prefix));
   }
 
   /**
@@ -44,18 +44,18 @@ export class ChunkHandOff {
     this.#owe(this.#parts.isUnsynced);
   }
 
-  #owe(isDue: (key: string) => boolean, chunks: Iterable<string> = this.#parts.replica.index.chunks): void {
+  #owe(isDue: (key: string) => boolean, chunks: Iterable<string> = this.#parts.env.storing.chunks.all): void {
     const { replica } = this.#parts;
     for (const key of chunks) if (replica.heldOnly.has(key) && isDue(key)) replica.setHintFor(key, []);
   }
 
   tick(): void {
     const { env, replica, outgoing, isUnsynced } = this.#parts;
-    if (replica.index.owedChunks.size === 0 || !replica.isOpen) return;
+    if (env.storing.chunks.owed.size === 0 || !replica.isOpen) return;
     const takers = [...env.ring.members.keys()].filter((node) => this.#takes(node));
     const taker = takers.find((node) => env.placement.isKept(node)) ?? takers[0];
     if (taker === undefined) return;
-    const due = [...replica.index.owedChunks].filter((key) => env.leaves || !isUnsynced(key));
+    const due = [...env.storing.chunks.owed].filter((key) => env.leaves || !isUnsynced(key));
     for (const key of due.slice(0, env.limits.pageKeys)) {
       if (outgoing.has(taker, key, 'hint')) continue;
       outgoing.add(taker, key, { reason: 'hint', strict: true, known: [] }, (outcome) =>

@@ -16,9 +16,10 @@ import type { Loads } from '../../dynamo/coordinator/loads.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
+import type { Handlers } from '../../step/handlers.ts';
 
 interface Parts {
-  readonly env: Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'group'>;
+  readonly env: Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'group' | 'storing'>;
   readonly loads: Pick<Loads, 'complete'>;
   readonly replica: Pick<Replica, 'withoutReaped'>;
 }
@@ -39,6 +40,15 @@ export class Searches implements CallOwner {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+  }
+
+  register(on: Handlers): void {
+    on.requests.intercept('get', (request, { id }) => {
+      if (!request.search && this.#parts.env.storing.hasOwners(request.key)) return false;
+      this.request(id, request);
+      return true;
+    });
+    on.callers.set('search', this);
   }
 
   request(client: number, request: GetRequest): void {

@@ -5,14 +5,21 @@
  * Shortcut: with first-page.ts, a returning phone has three missed edits after 433 ms instead of 943 ms.
  */
 
-import type { StoredChange } from '../../dynamo/replica/key-writes.ts';
+import type { StoredChange } from '../../dynamo/capabilities/events.ts';
+import type { Facts } from '../../dynamo/capabilities/facts.ts';
+import { keeperZone } from '../../dynamo/ring/kept.ts';
 import { lacks, nothing } from '../../dynamo/version/state.ts';
 import { isChunk } from '../../file-keys.ts';
 
 const LOGGED_KEYS = 256;
 
 export class ChangeLog {
+  readonly #env: Facts;
   #keys = new Set<string>();
+
+  constructor(env: Facts) {
+    this.#env = env;
+  }
 
   /** The oldest first. */
   get keys(): string[] {
@@ -23,7 +30,8 @@ export class ChangeLog {
     this.#keys = new Set(keys);
   }
 
-  stored(changes: readonly StoredChange[]): void {
+  writeEnded(_write: number, complete: boolean, changes: readonly StoredChange[]): void {
+    if (!complete || this.#env.zone !== keeperZone) return;
     for (const { key, before = nothing, after = nothing } of changes) {
       if (isChunk(key) || !lacks(before, after)) continue;
       this.#keys.delete(key);

@@ -5,10 +5,12 @@
  * [KEEP-15]). It may have missed a put that they have.
  * Scenarios: sim/scenarios/kept.test.ts, sim/scenarios/locked-phones.test.ts.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
 import type { Finding } from '../../dynamo/coordinator/answers.ts';
-import type { Fanout } from '../../dynamo/coordinator/fanout.ts';
+import type { KeptAnswers } from '../../dynamo/extensions/kept-nodes.ts';
 import { keepersOf, keptNodesOf } from '../../dynamo/ring/kept.ts';
+import type { Target } from '../../dynamo/ring/preference.ts';
 import type { NodeId } from '../../ids.ts';
 
 type Env = Needs<'placement' | 'reach'>;
@@ -17,12 +19,11 @@ type Env = Needs<'placement' | 'reach'>;
 export const keptReadersOf = ({ ring, reach }: Needs<'reach'>): readonly NodeId[] =>
   keepersOf(ring).length === 0 ? [] : keptNodesOf(ring).filter((node) => reach.isUsable(node));
 
-export class KeptAnswers {
+export class KeptQuorum implements KeptAnswers {
   readonly #env: Env;
   readonly #key: string;
   /** Whether the client has passed its own R. Then the get needs that many answers, and one kept node cannot replace several owners. */
   readonly #isExplicit: boolean;
-  /** The kept nodes that must answer or fail before the reply. */
   readonly readers: NodeId[];
   /** Whether a kept node with all data of the partition has answered. */
   #hasWholeAnswer = false;
@@ -40,29 +41,25 @@ export class KeptAnswers {
     return this.#env.placement.keptBeyondN(this.#key).includes(node);
   }
 
-  /** A node has come within reach. Returns whether the get must ask it, and wait for it. */
   addReader(node: NodeId): boolean {
     const isReader = !this.#isExplicit && keptReadersOf(this.#env).includes(node);
     if (isReader) this.readers.push(node);
     return isReader;
   }
 
-  /** `counts`: whether the answer would count towards R if it came from one of the N owners. */
-  answered(from: NodeId, { settled, lost }: Finding, counts: boolean): void {
+  answered(from: NodeId, { settled, lost }: Pick<Finding, 'settled' | 'lost'>, counts: boolean): void {
     if (counts && this.isBeyondN(from)) this.#countedBeyondN += 1;
     if (this.#env.placement.isKept(from) && settled && !lost) this.#hasWholeAnswer = true;
   }
 
-  areAwaitedIn({ waiting }: Fanout): boolean {
+  areAwaitedIn({ waiting }: { readonly waiting: readonly Target[] }): boolean {
     return this.readers.length > 0 && waiting.some(({ node }) => this.readers.includes(node));
   }
 
-  /** Whether a kept node's answer alone meets the quorum if the owners give none. */
   get mayStandIn(): boolean {
     return this.#hasWholeAnswer && !this.#isExplicit;
   }
 
-  /** Whether the kept nodes meet the quorum, given that the N owners lack this many answers and will give no more. */
   makeUpFor(lacking: number): boolean {
     return this.mayStandIn || (this.#hasWholeAnswer && this.#countedBeyondN >= lacking);
   }

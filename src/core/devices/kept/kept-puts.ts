@@ -4,20 +4,24 @@
  * its ack counts like that of a fallback node.
  * Scenarios: sim/scenarios/kept.test.ts.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
-import type { Target } from '../../dynamo/coordinator/fanout.ts';
-import type { Put } from '../../dynamo/coordinator/open-put.ts';
+import type { OpenPut } from '../../dynamo/extensions/kept-nodes.ts';
 import { keptNodesOf } from '../../dynamo/ring/kept.ts';
+import type { Target } from '../../dynamo/ring/preference.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Hinted } from '../../message.ts';
 
 type Env = Needs<'placement'>;
 
-export const awaitsKeptNode = ({ placement }: Env, { fanout }: Put): boolean =>
+export const awaitsKeptNode = ({ placement }: Env, { fanout }: OpenPut): boolean =>
   fanout.waiting.some(({ node }) => placement.isKept(node));
 
 /** Whether this tab has just opened or resumed, and its link to a kept node may still be on its way ([KEEP-13]). */
-export function expectsKeptNode({ ring, times, group, clocks }: Needs<'clocks' | 'group'>, { fanout }: Put): boolean {
+export function expectsKeptNode(
+  { ring, times, group, clocks }: Needs<'clocks' | 'group'>,
+  { fanout }: OpenPut,
+): boolean {
   const isEarly = clocks.visitMs < times.suspectAfter || group.expectsHub;
   return isEarly && keptNodesOf(ring).some((node) => !fanout.asks(node));
 }
@@ -26,7 +30,7 @@ export function expectsKeptNode({ ring, times, group, clocks }: Needs<'clocks' |
  * If the keeper has the write and an owner is late, this node becomes that owner's fallback node. That saves a round trip, and the next
  * node of the preference list may be a locked phone too ([KEEP-15]). Returns this node if it is to store the write.
  */
-export function standIn(env: Needs<'silence' | 'group'>, { fanout, tally, isExplicit }: Put): Target | undefined {
+export function standIn(env: Needs<'silence' | 'group'>, { fanout, tally, isExplicit }: OpenPut): Target | undefined {
   const { self, options, leaves, group, silence } = env;
   if (isExplicit || leaves || options.join === 'visit' || !tally.acks.some((node) => node === group.hub))
     return undefined;
@@ -35,7 +39,7 @@ export function standIn(env: Needs<'silence' | 'group'>, { fanout, tally, isExpl
 }
 
 /** The kept nodes that have acked, and are not among the N owners. */
-export const acksBeyondN = ({ placement }: Env, { key, tally }: Put): readonly NodeId[] =>
+export const acksBeyondN = ({ placement }: Env, { key, tally }: OpenPut): readonly NodeId[] =>
   placement.keptBeyondN(key).filter((node) => tally.acks.includes(node));
 
 /**
@@ -44,7 +48,7 @@ export const acksBeyondN = ({ placement }: Env, { key, tally }: Put): readonly N
  */
 export function withKeptNodes(
   env: Env,
-  put: Put,
+  put: OpenPut,
   hinted: readonly Hinted[],
 ): { hinted: readonly Hinted[]; kept?: true } {
   const { acks, needed } = put.tally;

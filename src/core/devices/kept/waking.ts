@@ -8,22 +8,26 @@
  *
  * The invariant: a summary replaces the work of hashing, and never a comparison. Tests: sim/histories/wake-stories.ts.
  */
+
+import type { Opening } from '../../dynamo/capabilities/events.ts';
 import type { Facts } from '../../dynamo/capabilities/facts.ts';
 import type { EntryLoader } from '../../dynamo/replica/entry-loader.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
-import { ReplicaSummary } from '../../dynamo/replica/replica-summary.ts';
 import { partitionsOf } from '../../dynamo/ring/preference.ts';
 import type { Forgetting } from '../../forgetting/forgetting.ts';
 import type { ReapedAntiEntropy } from '../../forgetting/reaped-anti-entropy.ts';
 import { BREAK_MS } from '../../forgetting/uptime.ts';
 import type { ReplicaFeeds } from '../../lists/prefix/replica-feeds.ts';
 import type { Subscriptions } from '../../lists/prefix/subscriptions.ts';
-import type { KeeperNote, RoomSummary } from '../../notes/keeper-note.ts';
+import { type KeeperNote, validSummary } from '../../notes/keeper-note.ts';
+import type { ChangeLog } from './change-log.ts';
+import { ReplicaSummary } from './replica-summary.ts';
 
 interface Parts {
   readonly env: Facts;
   readonly replica: Replica;
   readonly loader: EntryLoader;
+  readonly log: ChangeLog;
   readonly forgetting: Forgetting;
   readonly reapedAntiEntropy: Pick<ReapedAntiEntropy, 'toStore' | 'resume'>;
   readonly feeds: ReplicaFeeds;
@@ -39,17 +43,17 @@ export class Waking {
     this.#parts = parts;
   }
 
-  /**
-   * The storage has opened with a summary in place of its entries. The node loads them all anyway if it cannot use the summary. `isFirst`: this is no
-   * reopening. `missed`: the ms that the room may have run without this node, as it last stored them.
-   */
-  opened(summary: RoomSummary, isFirst: boolean, missed = 0): void {
+  /** The storage may have opened with a summary in place of its entries. The node loads them all anyway if it cannot use the summary. */
+  loading(opening: Opening): void {
+    const { more, isFirst, alive } = opening;
+    const summary = more ? validSummary(opening) : undefined;
+    if (summary === undefined) return;
     const { replica, loader, forgetting, reapedAntiEntropy, feeds, subscriptions } = this.#parts;
     loader.defer();
-    replica.log.resume(summary.log ?? []);
+    this.#parts.log.resume(summary.log ?? []);
     if (!isFirst || summary.log === undefined || !this.#ownsAll(summary.roots.length)) return loader.loadAll();
     replica.summary = new ReplicaSummary(summary);
-    forgetting.resume(summary, missed >= BREAK_MS);
+    forgetting.resume(summary, (alive?.missed ?? 0) >= BREAK_MS);
     reapedAntiEntropy.resume(summary);
     feeds.resume(summary.prefixes);
     subscriptions.resume(summary.subscriptions);
@@ -82,7 +86,7 @@ export class Waking {
         roots,
         oldest,
         ...forgetting.toStore(),
-        log: replica.log.keys,
+        log: this.#parts.log.keys,
         ...reapedAntiEntropy.toStore(),
         prefixes: feeds.toStore(),
         subscriptions: subscriptions.toStore(),

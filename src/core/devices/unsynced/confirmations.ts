@@ -12,13 +12,16 @@
 
 import { backoff } from '../../basics/backoff.ts';
 import type { Needs } from '../../capabilities/needs.ts';
+import type { DynamoParts } from '../../dynamo/parts.ts';
 import type { EntryLoader } from '../../dynamo/replica/entry-loader.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import { includes, joinSeen } from '../../dynamo/version/seen.ts';
 import { nothing, sizeOf } from '../../dynamo/version/state.ts';
+import type { ReapedSet } from '../../forgetting/reaped-set.ts';
 import type { Dot, NodeId } from '../../ids.ts';
 import type { MessageOf, SeenKey, WantedKey } from '../../message.ts';
-import { SHORT_BYTES } from '../../pacing/link-progress.ts';
+import { SHORT_BYTES } from '../../message-contents.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Devices } from './devices.ts';
 import type { FileUploads } from './file-uploads.ts';
 import type { Unsynced } from './unsynced.ts';
@@ -40,7 +43,7 @@ const ROUNDS_FOR_OWNERS = 4;
 
 interface Parts {
   readonly env: Needs<'out' | 'timers' | 'placement' | 'reach' | 'crowd' | 'storing' | 'rest'>;
-  readonly replica: Replica;
+  readonly replica: Replica<ReapedSet>;
   readonly loader: Pick<EntryLoader, 'whenEachKnown'>;
   readonly devices: Devices;
   readonly unsynced: Unsynced;
@@ -80,6 +83,13 @@ export class Confirmations {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+  }
+
+  register(on: Handlers, { loader }: Pick<DynamoParts, 'loader'>): void {
+    on.messages.handle(['unsynced', 'confirmed'], (message, from) => this.receive(from, message));
+    on.requests.handle('unsynced', ({ states }, { id }) => loader.whenAllKnown(() => this.ofOtherTab(id, states)));
+    // The timer only causes a step, at whose end `stepped` does the work.
+    on.timers.handle('unsynced', () => undefined);
   }
 
   /** The peer has come within reach, has named its zone, or has gone. It is asked about all keys anew. */

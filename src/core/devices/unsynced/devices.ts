@@ -35,7 +35,7 @@ export class Devices {
     return isNews;
   }
 
-  lost(peer: NodeId): void {
+  peerDown(peer: NodeId): void {
     this.#said.delete(peer);
     this.runs.lost(peer);
   }

@@ -8,9 +8,11 @@
  * The invariant: a node is current only by comparisons that have ended since its contact with each source was last broken.
  * Tests: src/store/sync/freshness.test.ts.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
 import { partitionsOf } from '../../dynamo/ring/preference.ts';
 import type { NodeId, Partition } from '../../ids.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Alive } from '../../storage.ts';
 import type { Devices } from './devices.ts';
 
@@ -50,6 +52,10 @@ export class Freshness {
     this.#parts = parts;
   }
 
+  register(on: Handlers): void {
+    on.requests.intercept('watch-prefix', () => this.mayHaveChanged());
+  }
+
   opened(alive: Alive | undefined): void {
     this.heardAt = alive?.heardAt;
     this.#noted = this.heardAt;
@@ -72,7 +78,7 @@ export class Freshness {
     this.mayHaveChanged();
   }
 
-  lost(peer: NodeId): void {
+  peerDown(peer: NodeId): void {
     this.#contacts.delete(peer);
   }
 

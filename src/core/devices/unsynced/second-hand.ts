@@ -19,6 +19,7 @@ import { dotsInBoth, lacks } from '../../dynamo/version/state.ts';
 import { allChunks, isChunk } from '../../file-keys.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Alive } from '../../storage.ts';
 import type { Devices } from './devices.ts';
 import type { Unsynced } from './unsynced.ts';
@@ -70,6 +71,10 @@ export class SecondHand implements CallOwner {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+  }
+
+  register(on: Handlers): void {
+    on.callers.set('second-hand', this);
   }
 
   get #isOn(): boolean {

@@ -12,13 +12,13 @@
  */
 
 import type { Needs } from '../../capabilities/needs.ts';
-import type { Serials } from '../../dynamo/replica/entrance.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import { keeperZone } from '../../dynamo/ring/kept.ts';
 import type { Origin } from '../../dynamo/version/origin.ts';
 import { covers, includes, joinSeen, type Seen, type Sighting } from '../../dynamo/version/seen.ts';
 import type { KeyState } from '../../dynamo/version/state.ts';
 import { allRecords, chunkKey, fileOf } from '../../file-keys.ts';
+import type { ReapedSet } from '../../forgetting/reaped-set.ts';
 import type { Actor, NodeId } from '../../ids.ts';
 import type { SeenKey } from '../../message.ts';
 import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../../notes/sync-note.ts';
@@ -52,15 +52,15 @@ export interface UnsyncedKey {
 }
 
 interface Parts {
-  readonly env: Needs<'out' | 'reach' | 'holds'>;
-  readonly replica: Replica;
+  readonly env: Needs<'out' | 'reach' | 'holds' | 'storing'>;
+  readonly replica: Replica<ReapedSet>;
   readonly devices: Devices;
   /** Writes the node's note, with `toStore`. Returns the write, unless the node cannot write a note yet. */
   note(): number | undefined;
   wall(): number | undefined;
 }
 
-export class Unsynced implements Serials {
+export class Unsynced {
   readonly #parts: Parts;
   readonly #keys = new Map<string, UnsyncedKey>();
   /** The keys that were unsynced when a database was lost. If an open view stores one in the new database, it is unsynced again ([HOLD-6]). */
@@ -217,7 +217,7 @@ export class Unsynced implements Serials {
   #doubtChunksOf(record: string): void {
     const { devices, replica, note } = this.#parts;
     if (devices.by !== 'devices') return;
-    for (const key of replica.index.chunksAt(chunkKey(fileOf(record) ?? '', 0)) ?? []) {
+    for (const key of this.#parts.env.storing.chunks.at(chunkKey(fileOf(record) ?? '', 0)) ?? []) {
       const entry = fileOf(key) === fileOf(record) ? replica.entryOf(key) : undefined;
       if (entry?.serial) this.#addEntry(key, entry, true);
     }

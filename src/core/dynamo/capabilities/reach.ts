@@ -4,7 +4,9 @@
  * forwards), or a *gateway* (a member that forwards for a non-member in a large room). It also knows which nodes are in the room but
  * unreachable, and so how many copies a write should have.
  */
+
 import type { NodeId } from '../../ids.ts';
+import type { Routes } from '../extensions/routes.ts';
 import type { Facts } from './facts.ts';
 
 export interface ReachSources {
@@ -19,9 +21,7 @@ export interface ReachSources {
     roundTrip(node: NodeId): number | undefined;
   };
   readonly directLinks: { has(peer: NodeId): boolean };
-  readonly crowd: { readonly isOn: boolean; readonly isVisitor: boolean; isOwnVisitor(peer: NodeId): boolean };
-  readonly group: { readonly hub: NodeId | undefined; isQuiet(peer: NodeId): boolean };
-  readonly gateways: { readonly usable: readonly NodeId[]; readonly routes: ReadonlyMap<NodeId, NodeId> };
+  readonly routes: Pick<Routes, 'crowd' | 'group' | 'gateways'>;
 }
 
 export class Reach {
@@ -39,7 +39,8 @@ export class Reach {
 
   /** Whether a request sent now will likely be answered. */
   isUsable(node: NodeId): boolean {
-    const { detector, gateways } = this.#sources;
+    const { detector } = this.#sources;
+    const { gateways } = this.#sources.routes;
     return node === this.#facts.self || detector.usable(node) || gateways.routes.has(node);
   }
 
@@ -60,13 +61,15 @@ export class Reach {
 
   /** The node itself if it is linked, else the gateway to it. */
   nextHop(node: NodeId): NodeId | undefined {
-    const { detector, gateways } = this.#sources;
+    const { detector } = this.#sources;
+    const { gateways } = this.#sources.routes;
     return detector.isLinked(node) ? node : gateways.routes.get(node);
   }
 
   /** The node time of the last message from the peer, or from the gateway to it. */
   lastMessageAt(peer: NodeId): number {
-    const { detector, gateways } = this.#sources;
+    const { detector } = this.#sources;
+    const { gateways } = this.#sources.routes;
     return detector.heardAt(gateways.routes.get(peer) ?? peer) ?? 0;
   }
 
@@ -87,7 +90,7 @@ export class Reach {
    */
   isReadable(node: NodeId): boolean {
     const { known, members } = this.#facts.ring;
-    return this.isUsable(node) || (this.#sources.crowd.isVisitor && known.has(node) && !members.has(node));
+    return this.isUsable(node) || (this.#sources.routes.crowd.isVisitor && known.has(node) && !members.has(node));
   }
 
   /** The peers with a link, direct or relayed, suspected or not. */
@@ -97,20 +100,20 @@ export class Reach {
 
   /** The linked peers with which this node gossips. Left out are this member's visitors in a crowd, and the tabs that get their news from the hub. */
   peers(): readonly NodeId[] {
-    const { crowd, group } = this.#sources;
+    const { crowd, group } = this.#sources.routes;
     if (!crowd.isOn && group.hub === undefined) return this.linked();
     return this.linked().filter((peer) => !crowd.isOwnVisitor(peer) && !group.isQuiet(peer));
   }
 
   /** The peers with a link, and the members that a gateway reaches ([CROWD-3]). */
   reached(): readonly NodeId[] {
-    const { routes } = this.#sources.gateways;
+    const { routes } = this.#sources.routes.gateways;
     return routes.size > 0 ? [...new Set([...this.linked(), ...routes.keys()])] : this.linked();
   }
 
   /** The gateway that watches for this node, if it is a visitor in a crowd ([CROWD-4]). */
   get home(): NodeId | undefined {
-    return this.#sources.gateways.usable[0];
+    return this.#sources.routes.gateways.usable[0];
   }
 
   /** Whether a peer is leaving the ring, and so takes nothing over. Undefined if it has not said. */
@@ -122,7 +125,7 @@ export class Reach {
   windowTo(peer: NodeId): number {
     const isRelayed = this.#sources.detector.via(peer) !== undefined;
     const { limits, ring } = this.#facts;
-    const senders = this.#sources.group.hub === undefined ? this.peers().length : ring.members.size;
+    const senders = this.#sources.routes.group.hub === undefined ? this.peers().length : ring.members.size;
     return limits.windowBytes / (isRelayed ? Math.max(1, senders) : 1);
   }
 

@@ -5,8 +5,10 @@
  * counts as one more replica, without values ([GET-4]). No version is shown that the session has seen replaced, and the answers
  * suffice only if they have each version of the session, or its replacement.
  */
+
 import { dotName, type NodeId } from '../../ids.ts';
 import type { MessageOf, Told } from '../../message.ts';
+import type { Target } from '../ring/preference.ts';
 import { covers } from '../version/seen.ts';
 import {
   type Dotted,
@@ -19,7 +21,6 @@ import {
   type Version,
   versionAt,
 } from '../version/state.ts';
-import type { Target } from './fanout.ts';
 
 /** The answer of one node to a get. `settled`: the node has all data of the key's partition. */
 export type Finding = Pick<MessageOf<'fetched'>, 'seen' | 'live' | 'settled' | 'lost'>;

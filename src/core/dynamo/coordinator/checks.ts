@@ -3,8 +3,9 @@
  * those that are silent ([REQ-4]). membership/silence.ts judges the peers.
  * The invariant: a request gives a peer that was silent before it began the usual time to answer, since that peer may be back.
  */
-import type { Needs } from '../../capabilities/needs.ts';
+import type { CallOwner } from '../../step/calls.ts';
 import type { CallTimer } from '../../step/timers.ts';
+import type { Needs } from '../capabilities/needs.ts';
 
 type Env = Needs<'calls' | 'timers' | 'silence'>;
 
@@ -26,11 +27,7 @@ export function checkLater(
   if (peers.length > 0) timers.at(now + usualMs, { kind: 'check', of, id, mayWait });
 }
 
-export function check(
-  { calls, silence }: Env,
-  { id, mayWait }: Check,
-  request: { passSilent(id: number): void },
-): void {
+export function check({ calls, silence }: Env, { id, mayWait }: Check, request: CallOwner | undefined): void {
   if (!mayWait) for (const peer of calls.awaited(id)) silence.pingOverdue(peer);
-  request.passSilent(id);
+  request?.passSilent?.(id);
 }

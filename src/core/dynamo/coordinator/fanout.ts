@@ -5,22 +5,11 @@
  * The invariant: a node is one target at most, even if it is asked again after a failure.
  */
 
-import type { Needs } from '../../capabilities/needs.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Hinted } from '../../message.ts';
 import type { Facts } from '../capabilities/facts.ts';
-import type { Preference } from '../ring/preference.ts';
-
-/** A node that a request asks. */
-export interface Target {
-  readonly node: NodeId;
-  /** Whether the node is one of the key's N owners. */
-  readonly primary: boolean;
-  /** The absent owners that this node stands in for. */
-  readonly hintFor: readonly NodeId[];
-  /** An old owner of a partition that moves ([GET-9]): it is asked in addition to the N, and no node stands in for it. */
-  readonly isFormer?: true;
-}
+import type { Needs } from '../capabilities/needs.ts';
+import type { Preference, Target } from '../ring/preference.ts';
 
 type State = 'waiting' | 'answered' | 'failed';
 
@@ -225,7 +214,7 @@ export const fanoutOf = (
  * within reach, this node reads its own replica: even if it owns no partition, it has the writes that it made while alone
  * ([PUT-13]). It also does so if it stores all keys of the prefix.
  */
-export function readersOf(env: Needs<'placement' | 'reach' | 'silence' | 'inventory' | 'holds'>, key: string): Fanout {
+export function readersOf(env: Needs<'placement' | 'reach' | 'silence' | 'inventory' | 'copies'>, key: string): Fanout {
   const partition = env.placement.partitionOf(key);
   const fanout = new Fanout(env.placement.preference(partition), (node) => env.reach.isUsable(node), env.silence);
   if (fanout.targets.length === 0 && !env.leaves) fanout.add({ node: env.self, primary: false, hintFor: [] });
@@ -233,7 +222,7 @@ export function readersOf(env: Needs<'placement' | 'reach' | 'silence' | 'invent
   const mayHaveWrites = !env.ring.members.has(env.self) && env.inventory.partitionsOutsideTrees().includes(partition);
   // A node that *holds* the key has a local copy of it. But a visitor in a crowd does not keep that copy up to date, so
   // it may have values that were deleted long ago. It relies on its *home*, the member that watches keys for it.
-  const isHolder = env.holds.covers(key) && env.reach.home === undefined;
+  const isHolder = env.copies.isHeld(key) && env.reach.home === undefined;
   const former = [...env.inventory.nonOwnersWith(partition), ...(mayHaveWrites || isHolder ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;

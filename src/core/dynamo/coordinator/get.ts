@@ -9,27 +9,31 @@
  *
  * The invariant: a client gets one reply. It says that the quorum is `met` only if R answers count or a kept node makes up for the missing
  * ones, and the answers have all that the client has read or written before (its *session*).
- * answers.ts merges the answers, and kept-answers.ts has the rules for kept nodes.
+ * fanout.ts chooses the nodes, answers.ts merges their answers, and loads.ts fetches long values.
  * Scenarios: sim/scenarios/gets.test.ts.
  */
-import { ROUND_TRIP_WAIT_MS } from '../../batching/batcher.ts';
-import type { Needs } from '../../capabilities/needs.ts';
+
 import type { GetOutcome, GetRequest } from '../../client-requests.ts';
-import { KeptAnswers } from '../../devices/kept/kept-answers.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import type { KeptAnswers } from '../extensions/kept-nodes.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { Target } from '../ring/preference.ts';
 import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
 import { contextOf, nothing, sizeOf, wholeOf } from '../version/state.ts';
 import { Answers, countsTowardsR } from './answers.ts';
 import { checkLater } from './checks.ts';
-import { type Fanout, readersOf, type Target } from './fanout.ts';
+import { type Fanout, readersOf } from './fanout.ts';
 import { type HedgeBudget, PeerLatencies } from './hedging.ts';
 import type { Loads } from './loads.ts';
 import { readRepair } from './read-repair.ts';
 import type { Writer } from './writer.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'inventory' | 'pacing' | 'holds'>;
+type Env = Needs<
+  'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'inventory' | 'pacing' | 'copies' | 'keptNodes'
+>;
 
 type Quorum = GetOutcome['quorum'];
 
@@ -82,6 +86,11 @@ export class Gets implements CallOwner {
     this.#replica = replica;
   }
 
+  register(on: Handlers): void {
+    on.requests.handle('get', (request, { id, mayWait }) => this.request(id, request, mayWait));
+    on.callers.set('get', this);
+  }
+
   /**
    * `mayWait`: batching may hold the get's messages back. `spentMs`: how much of its timeout the get has already used
    * in a multi-key request that did not answer it (multi-get.ts, [PAGE-3]).
@@ -92,7 +101,7 @@ export class Gets implements CallOwner {
     const needed = Math.min(r || env.ring.r, env.reach.copies);
     const fanout = readersOf(env, key);
     // Only R of the N nodes are asked at first. The others are kept as spares.
-    const kept = new KeptAnswers(env, key, r > 0);
+    const kept = env.keptNodes.answersTo(key, r > 0);
     fanout.spare(needed, (target) => this.#rank(target, kept));
     for (const node of kept.readers) fanout.add({ node, primary: true, hintFor: [] });
     const get: Get = {
@@ -114,7 +123,7 @@ export class Gets implements CallOwner {
       hasGivenUp: false,
     };
     this.#gets.set(get.id, get);
-    const gatheredMs = mayWait ? ROUND_TRIP_WAIT_MS : 0;
+    const gatheredMs = mayWait ? env.pacing.batchedMs : 0;
     for (const target of fanout.targets) this.#ask(get, target, gatheredMs);
     checkLater(env, 'get', get.id, mayWait);
     this.#hedgeLater(get, gatheredMs);
@@ -199,7 +208,7 @@ export class Gets implements CallOwner {
   }
 
   /** The peer is suspected. Its response times are dropped, since they may differ when it is back. */
-  forget(peer: NodeId): void {
+  outOfReach(peer: NodeId): void {
     this.#latencies.forget(peer);
   }
 

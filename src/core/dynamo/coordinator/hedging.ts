@@ -2,8 +2,9 @@
  * One slow peer must not delay a request, so the coordinator asks another node as well (a *hedged request*). This file
  * estimates when a peer is late ([GET-3]). It also limits the extra requests, which would add to an overload ([OVR-4]).
  */
-import type { Needs } from '../../capabilities/needs.ts';
+
 import type { NodeId } from '../../ids.ts';
+import type { Needs } from '../capabilities/needs.ts';
 
 type Env = Needs<'calls' | 'silence'>;
 

@@ -8,11 +8,12 @@
  * Scenarios: sim/scenarios/large-values.test.ts.
  */
 
-import type { Needs } from '../../capabilities/needs.ts';
 import { lateAfter } from '../../config.ts';
 import { dotName, type NodeId } from '../../ids.ts';
 import type { Told } from '../../message.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Entrance } from '../replica/entrance.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { partsOf } from '../replica/message-bytes.ts';
@@ -23,7 +24,7 @@ import { merge, nothing, partOf, type StatePart, sizeOf, type VersionMetadata, v
 import type { Answers } from './answers.ts';
 import type { HedgeBudget } from './hedging.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'pacing' | 'storing'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'pacing' | 'copies'>;
 
 /** This node's own replica. */
 interface OwnCopies {
@@ -68,6 +69,10 @@ export class Loads implements CallOwner {
     this.#own = own;
     this.#env = env;
     this.#budget = budget;
+  }
+
+  register(on: Handlers): void {
+    on.callers.set('load', this);
   }
 
   /** Asks the peer for the values of these versions of the key. Returns the call's id. */
@@ -127,7 +132,7 @@ export class Loads implements CallOwner {
   #load(peer: NodeId, question: Question): number {
     const env = this.#env;
     const { key, versions, done } = question;
-    if (peer === env.self || !env.storing.storesLoaded(key)) return this.ask(peer, question);
+    if (peer === env.self || !env.copies.storesLoaded(key)) return this.ask(peer, question);
     const askForRest = (found: StatePart, [node, ...others]: readonly NodeId[]): void => {
       const rest = versions.filter(({ dot }) => !covers(found.seen, dot));
       if (rest.length === 0 || node === undefined || !env.reach.isReadable(node)) return done(found);

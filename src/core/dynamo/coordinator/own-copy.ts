@@ -4,9 +4,11 @@
  * A node *holds* a key if it stores all keys of its prefix. It has then begun to commit the write before it was sent (held-puts.ts).
  * Scenarios: sim/scenarios/visitors.test.ts.
  */
-import type { Needs } from '../../capabilities/needs.ts';
+
 import type { NodeId } from '../../ids.ts';
-import type { Fanout, Target } from './fanout.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import type { Target } from '../ring/preference.ts';
+import type { Fanout } from './fanout.ts';
 import type { Put } from './open-put.ts';
 
 /**
@@ -31,14 +33,14 @@ export function keepHere(
  * An owner's refusal for too many siblings ends the put, unless this node holds the key. In that case it has checked the limit on its own
  * replica, and may have stored the write already.
  */
-export const isRefused = ({ holds }: Needs<'holds'>, put: Put): boolean =>
-  put.hasTooManySiblings && !holds.covers(put.key);
+export const isRefused = ({ copies }: Needs<'copies'>, put: Put): boolean =>
+  put.hasTooManySiblings && !copies.isHeld(put.key);
 
 /**
  * Whether no node has stored a held write so far, and this node's disk is still at work on it. If the put failed now, the client would take
  * back an edit that this disk is still going to store ([PUT-20]).
  */
-export function needsOwnCommit({ self, holds, disk }: Needs<'holds' | 'disk'>, { key, tally, fanout }: Put): boolean {
+export function needsOwnCommit({ self, copies, disk }: Needs<'copies' | 'disk'>, { key, tally, fanout }: Put): boolean {
   const isCommitting = !disk.isClosed && fanout.waiting.some(({ node }) => node === self);
-  return isCommitting && tally.acks.length === 0 && holds.covers(key);
+  return isCommitting && tally.acks.length === 0 && copies.isHeld(key);
 }

@@ -2,26 +2,26 @@
  * Sends the write of a put to the nodes that put.ts has chosen, in as few bytes as each needs: with a shortened clock ([VER-9]), without a
  * value that has just crossed the link ([NET-18]), or once for several tabs (spread.ts).
  */
-import type { Needs } from '../../capabilities/needs.ts';
+
 import { mustBeStrict } from '../../config.ts';
 import type { NodeId } from '../../ids.ts';
 import type { MessageOf } from '../../message.ts';
-import { spreadOf } from '../../routes/group/spread.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import type { Target } from '../ring/preference.ts';
 import { metadataOf } from '../version/state.ts';
-import type { Target } from './fanout.ts';
 import type { Put } from './open-put.ts';
 
-type Env = Needs<'out' | 'calls' | 'placement' | 'reach' | 'pacing' | 'holds' | 'group'>;
+type Env = Needs<'out' | 'calls' | 'pacing' | 'routes'>;
 
 /**
  * Sends the write to the targets. Those with equal messages share one object, so that it is encoded once. `tellsAll`: the clock is not shortened.
  */
 export function ship(env: Env, put: Put, targets: readonly Target[], tellsAll = false): void {
   const { id, key, write, reason, news, toldNews, strictAt } = put;
-  const { calls, out, options, self, group } = env;
+  const { calls, out, options, self, routes } = env;
   const messages = new Map<string, MessageOf<'store'>>();
   const patience = put.mayWait && !put.isPastHedgeDelay ? { mayWait: true as const } : {};
-  const spread = spreadOf(env, put, targets);
+  const spread = routes.spreadOf(put, targets);
   for (const { node, hintFor } of targets) {
     const strict = mustBeStrict(options, strictAt === node);
     const isSpread = spread?.also.includes(node) === true;
@@ -33,7 +33,7 @@ export function ship(env: Env, put: Put, targets: readonly Target[], tellsAll = 
     const message = messages.get(told) ?? { type: 'store', id, key, ...(isNews ? news : write), ...about };
     messages.set(told, message);
     calls.asked(id, node);
-    if (!isSpread) out.send(node, spread && node === group.hub ? { ...message, ...spread } : message);
+    if (!isSpread) out.send(node, spread && node === routes.group.hub ? { ...message, ...spread } : message);
   }
 }
 
@@ -70,7 +70,7 @@ function offerOf(
   { node, hintFor }: Pick<Target, 'node' | 'hintFor'>,
   id: number,
 ): MessageOf<'offer'> | undefined {
-  if (!write.live.some((version) => version.size > limits.frameBytes && pacing.carried.spare(node, key, version)))
+  if (!write.live.some((version) => version.size > limits.frameBytes && pacing.carried.omit(node, key, version)))
     return undefined;
   const live = write.live.map(metadataOf);
   return { type: 'offer', id, key, seen: write.seen, live, hintFor, reason: 'repair', strict: mustBeStrict(options) };

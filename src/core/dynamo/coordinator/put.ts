@@ -8,21 +8,20 @@
  *                                            └ late or silent: so does one fallback node for each ack that W lacks
  *
  * The invariant: a client gets one reply, and it names only nodes that have committed the write.
- * own-copy.ts makes this node the last fallback node, and kept-puts.ts has the rules for kept nodes.
+ * fanout.ts chooses the nodes, and own-copy.ts makes this node the last fallback node. receipts.ts replies to the client.
  * Scenarios: sim/scenarios/puts.test.ts.
  */
 
-import { ROUND_TRIP_WAIT_MS } from '../../batching/batcher.ts';
-import type { Needs } from '../../capabilities/needs.ts';
 import type { PutRequest } from '../../client-requests.ts';
 import { lateAfter } from '../../config.ts';
-import { acksBeyondN, awaitsKeptNode, expectsKeptNode, standIn, withKeptNodes } from '../../devices/kept/kept-puts.ts';
 import type { NodeId } from '../../ids.ts';
 import type { PutOutcome } from '../../message.ts';
-import { goesThroughHub } from '../../routes/group/spread.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import type { Replica } from '../replica/replica.ts';
 import type { Preference } from '../ring/preference.ts';
-import { newsOf, type Seen } from '../version/seen.ts';
+import { newsOf } from '../version/seen.ts';
 import { contextOf, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
 import { dateAfter, withLastWriters } from '../version/writer-limit.ts';
 import { checkLater } from './checks.ts';
@@ -32,6 +31,7 @@ import { type Put, untroubled } from './open-put.ts';
 import { isRefused, keepHere, makesUpQuorum, needsOwnCommit } from './own-copy.ts';
 import { addHints, copyToSelf, ship, shipToFallback } from './put-messages.ts';
 import { Tally } from './quorum.ts';
+import type { Receipts } from './receipts.ts';
 import type { Writer } from './writer.ts';
 
 type Env = Needs<
@@ -44,9 +44,9 @@ type Env = Needs<
   | 'reach'
   | 'silence'
   | 'pacing'
-  | 'unsynced'
-  | 'holds'
-  | 'group'
+  | 'copies'
+  | 'keptNodes'
+  | 'routes'
 >;
 
 /** A put that was sent to all its owners in a page ([PAGE-2]). */
@@ -60,29 +60,25 @@ export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isRepli
 /** `write`: set if the put has its dot already, because this node has begun to commit it before sending it (held-puts.ts, [PUT-18]). */
 export type NamedPut = PutRequest & { readonly write?: KeyState<Version> };
 
-/** Whether a put may wait for a batch ([BATCH-1]), or for a page ([PAGE-1]). */
-export interface Pace {
-  readonly mayWait?: boolean;
-  readonly isBulk?: boolean;
-}
-
-/** Takes the outcome of each put, for its client. `write`: set if some node has committed the put, unless it repeats an existing write. */
-type Ended = (client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>) => void;
-
 export class Puts implements CallOwner {
   readonly #env: Env;
   readonly #writer: Writer;
   readonly #budget: HedgeBudget;
-  readonly #seenHere: (key: string) => Seen;
-  readonly #ended: Ended;
+  readonly #replica: Pick<Replica, 'state'>;
+  readonly #receipts: Receipts;
   readonly #puts = new Map<number, Put>();
 
-  constructor(env: Env, writer: Writer, budget: HedgeBudget, seenHere: (key: string) => Seen, ended: Ended) {
+  constructor(env: Env, writer: Writer, budget: HedgeBudget, replica: Pick<Replica, 'state'>, receipts: Receipts) {
     this.#env = env;
     this.#writer = writer;
     this.#budget = budget;
-    this.#seenHere = seenHere;
-    this.#ended = ended;
+    this.#replica = replica;
+    this.#receipts = receipts;
+  }
+
+  register(on: Handlers): void {
+    on.requests.handle('put', (request, { id, mayWait }) => this.request(id, request, mayWait));
+    on.callers.set('put', this);
   }
 
   request(client: number, request: NamedPut, mayWait = false): void {
@@ -90,7 +86,7 @@ export class Puts implements CallOwner {
     const { key, w } = request;
     const fanout = fanoutOf(env, key);
     if (fanout.targets.length === 0 && !keepHere(env, key, fanout)) {
-      this.#ended(client, key, { ok: false, error: 'closed', acks: [], needed: 1 });
+      this.#receipts.give(client, key, { ok: false, error: 'closed', acks: [], needed: 1 });
       return;
     }
     const needed = Math.min(w || env.ring.w, env.reach.copies);
@@ -132,7 +128,7 @@ export class Puts implements CallOwner {
   begin(request: number, { key, value, deleted, time, context, dot: copied, write }: NamedPut): KeyState<Version> {
     if (write !== undefined) return write;
     this.#budget.earn();
-    const known = [context.seen, this.#seenHere(key)];
+    const known = [context.seen, this.#replica.state(key).seen];
     const dot = copied ?? this.#writer.next(key, known);
     // A copy gives its date to all its writers. If it counted as a new writer, a few copies would outnumber the key's latest writers.
     const isNewWriter = copied === undefined && dot[1] === 1;
@@ -187,7 +183,7 @@ export class Puts implements CallOwner {
 
   /** A node has committed the put, and its receipt is due. */
   succeed({ client, key, write }: Pick<Put, 'client' | 'key' | 'write'>, outcome: PutOutcome): void {
-    this.#ended(client, key, outcome, write);
+    this.#receipts.give(client, key, outcome, write);
   }
 
   /** Whether a put of the key has no reply yet. */
@@ -209,7 +205,7 @@ export class Puts implements CallOwner {
     if (answer.type === 'lacking') return;
     if (answer.type === 'refused' && answer.why !== 'siblings') return this.#failed(put, from);
     const target = put.fanout.answered(from);
-    if (answer.type === 'stored' && target) this.#env.unsynced.committed(from, put.key, put.write.seen);
+    if (answer.type === 'stored' && target) this.#env.copies.committed(from, put.key, put.write.seen);
     if (answer.type === 'refused') put.hasTooManySiblings = true;
     else if (answer.type === 'stored' && target)
       put.tally.acked(from, { primary: target.primary, strict: answer.strict });
@@ -249,7 +245,7 @@ export class Puts implements CallOwner {
     const overdue = put.fanout.awaited.filter(({ node }) => !isTooEarly(node));
     put.isPastHedgeDelay = true;
     if (put.tally.met) return this.#settle(put);
-    const own = standIn(this.#env, put);
+    const own = this.#env.keptNodes.standIn(put);
     if (own) ship(this.#env, put, [own]);
     let missing = put.tally.needed - put.tally.acks.length - (own ? 1 : 0);
     for (const { node } of overdue) {
@@ -263,15 +259,15 @@ export class Puts implements CallOwner {
       missing -= 1;
     }
     this.#hedgeLater(put);
-    // The put may have been waiting only for a link to a kept node (`expectsKeptNode`), and that wait may be over.
+    // The put may have been waiting only for a link to a kept node (`KeptNodes.areExpected`), and that wait may be over.
     this.#settle(put);
   }
 
   /** The delay grows with the value: further copies of a long one would slow down all of them. */
   #hedgeLater({ id, key, write, fanout, mayWait, isPastHedgeDelay }: Put): void {
-    const { timers, now, times } = this.#env;
-    const secondHopMs = fanout.waiting.some(({ node }) => goesThroughHub(this.#env, key, node)) ? times.hedgeAfter : 0;
-    const gatheredMs = mayWait && !isPastHedgeDelay ? ROUND_TRIP_WAIT_MS : 0;
+    const { timers, now, times, routes, pacing } = this.#env;
+    const secondHopMs = fanout.waiting.some(({ node }) => routes.goesThroughHub(key, node)) ? times.hedgeAfter : 0;
+    const gatheredMs = mayWait && !isPastHedgeDelay ? pacing.batchedMs : 0;
     timers.at(now + gatheredMs + secondHopMs + lateAfter(sizeOf(write.live), times), { kind: 'hedge', of: 'put', id });
   }
 
@@ -313,7 +309,7 @@ export class Puts implements CallOwner {
     if (!put.isReplied && this.#mayReply(put)) this.#conclude(put);
     if (put.isReplied && fanout.silent.length > 0 && fanout.awaited.length === 0) this.#keepForRest(put);
     if (fanout.waiting.length > 0 || put.awaitsDisk) return;
-    if (tally.acks.length > 0 && !tally.met && expectsKeptNode(env, put)) return;
+    if (tally.acks.length > 0 && !tally.met && env.keptNodes.areExpected(put)) return;
     if (tally.acks.length > 0 || isRefused(env, put)) return this.#end(put);
     // None of the nodes that were asked could store the write.
     if (this.#keepHere(put)) return;
@@ -352,15 +348,15 @@ export class Puts implements CallOwner {
     // A client that has passed its own W, or that would get an error, wants the quorum more than a quick reply.
     const takesUnder = !put.isExplicit && !put.isPatient && env.options.underQuorum === 'accept';
     const areAllSilent = fanout.silent.length > 0 && fanout.awaited.length === 0;
-    return takesUnder && areAllSilent && tally.acks.length > 0 && !expectsKeptNode(env, put);
+    return takesUnder && areAllSilent && tally.acks.length > 0 && !env.keptNodes.areExpected(put);
   }
 
   /** Whether the reply waits though W nodes have acked: for a kept node, or for W owners if fallback nodes were faster ([PUT-8]). */
   #awaitsOwners(put: Put): boolean {
     const { isPastHedgeDelay, tally, fanout } = put;
     if (isPastHedgeDelay) return false;
-    if (awaitsKeptNode(this.#env, put)) return true;
-    const ownersAmongN = tally.owners - acksBeyondN(this.#env, put).length;
+    if (this.#env.keptNodes.areAwaited(put)) return true;
+    const ownersAmongN = tally.owners - this.#env.keptNodes.acksBeyondN(put);
     return ownersAmongN < tally.needed && fanout.awaited.some(({ primary }) => primary);
   }
 
@@ -396,10 +392,10 @@ export class Puts implements CallOwner {
     if (acks.length === 0) {
       const isUnknown = put.isDoubtful || (fanout.waiting.length > 0 && !put.awaitsDisk);
       const error = put.hasTooManySiblings && !isUnknown ? 'siblings' : isUnknown ? 'unknown' : 'storage';
-      this.#ended(client, put.key, { ok: false, error, acks, needed });
+      this.#receipts.give(client, put.key, { ok: false, error, acks, needed });
       return;
     }
-    const copies = withKeptNodes(this.#env, put, fanout.hinted(acks));
+    const copies = this.#env.keptNodes.copiesOf(put, fanout.hinted(acks));
     if (copies.hinted.length > 0) this.#env.out.mark('sloppy-write');
     const quorum = tally.met ? 'met' : 'under';
     // The context omits the old writers that the owners drop from the key's clock. Otherwise the client's next put would name a
@@ -408,9 +404,8 @@ export class Puts implements CallOwner {
     const outcome = { ok: true, context, acks, quorum, durable, needed, ...copies } as const;
     if (put.reason === 'put') return this.succeed(put, outcome);
     // The write of a `putCopy` is not reported as committed, since the owners may have dropped it, or stored it under another dot ([REAP-5]).
-    const { unsynced, self } = this.#env;
-    unsynced.acknowledged(put.key, write.seen, acks);
-    if (unsynced.needsCopy(put.key, acks) && !fanout.asks(self)) copyToSelf(this.#env, put);
-    this.#ended(client, put.key, outcome);
+    const needsCopy = this.#env.copies.repeated(put.key, write.seen, acks);
+    if (needsCopy && !fanout.asks(this.#env.self)) copyToSelf(this.#env, put);
+    this.#receipts.give(client, put.key, outcome);
   }
 }

@@ -3,13 +3,13 @@
  * answered the versions that it lacked, so that it need not wait for anti-entropy ([GET-2]).
  */
 
-import type { Needs } from '../../capabilities/needs.ts';
 import { mustBeStrict } from '../../config.ts';
 import type { NodeId } from '../../ids.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { bytesOf } from '../replica/message-bytes.ts';
+import type { Target } from '../ring/preference.ts';
 import { deltaOf, lacks, versionAt } from '../version/state.ts';
 import type { Answers } from './answers.ts';
-import type { Target } from './fanout.ts';
 
 /** In ms. An owner that was asked longer ago may have got a long value in another way since ([NET-18]). */
 const OUTDATED_MS = 1500;

@@ -13,13 +13,14 @@
  */
 
 import { backoff } from '../../basics/backoff.ts';
-import type { Needs } from '../../capabilities/needs.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Message, MessageOf, MessageType } from '../../message.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { RoundTrip } from './round-trip.ts';
 import { Silence } from './silence.ts';
 
-type Env = Needs<'out' | 'timers' | 'calls' | 'random' | 'placement' | 'reach' | 'crowd' | 'rest' | 'group'>;
+type Env = Needs<'out' | 'timers' | 'calls' | 'random' | 'placement' | 'reach' | 'routes' | 'pacing'>;
 
 type Verdict = 'up' | 'suspect' | 'unreachable';
 
@@ -130,6 +131,11 @@ export class Detector {
     });
   }
 
+  register(on: Handlers): void {
+    on.messages.handle(['ping', 'pong', 'probe', 'probed'], (message, from) => this.receive(from, message));
+    on.timers.handle('probe', ({ peer }) => this.probeEnded(peer));
+  }
+
   /** This ping is in addition to the peer's turn, and does not count towards a suspicion. */
   #pingLate(node: NodeId): void {
     const { out, calls } = this.#env;
@@ -213,7 +219,7 @@ export class Detector {
     return this.#linked;
   }
 
-  up(node: NodeId): void {
+  linkUp(node: NodeId): void {
     const peer = this.#peer(node);
     peer.linked = true;
     peer.via = undefined;
@@ -230,14 +236,14 @@ export class Detector {
   /** The hub lists the peer among the tabs that it reaches. That counts as a round trip ([GROUP-2]). */
   listed(node: NodeId, hub: NodeId): void {
     const { now } = this.#env;
-    this.up(node);
+    this.linkUp(node);
     Object.assign(this.#peer(node), { via: hub, heardAt: now, heardOfAt: now });
   }
 
   /** The hub no longer lists the peer. This node takes the hub's verdict, and does not probe. */
   unlisted(node: NodeId): void {
     this.#peer(node).verdict = 'unreachable';
-    this.down(node);
+    this.peerDown(node);
   }
 
   /**
@@ -264,7 +270,7 @@ export class Detector {
     if (peer.owesSince !== undefined) peer.owesSince = this.#env.now;
   }
 
-  down(node: NodeId): void {
+  peerDown(node: NodeId): void {
     const peer = this.#peer(node);
     peer.linked = false;
     peer.via = undefined;
@@ -330,7 +336,8 @@ export class Detector {
         return this.#pong(from, message.seq);
       case 'probe': {
         const { target } = message;
-        if (this.usable(target) && (this.#env.group.isHub || this.#env.rest.defers(target))) this.check(target);
+        if (this.usable(target) && (this.#env.routes.group.isHub || this.#env.pacing.idle.defers(target)))
+          this.check(target);
         this.silence.reported(target);
         return out.send(from, { type: 'probed', target, alive: target === self || this.usable(target) });
       }
@@ -369,7 +376,8 @@ export class Detector {
    * verdicts ([MEM-4]).
    */
   #turnTicks(node: NodeId): number {
-    const { crowd, group, self, times } = this.#env;
+    const { self, times } = this.#env;
+    const { crowd, group } = this.#env.routes;
     const ticks = (links: number): number => Math.max(TURN.least, Math.ceil(links * TURN.perLink));
     if ((group.isHub ? group.includes(node) : group.hub === node) && this.usable(node)) return TURN.ofHub;
     if (crowd.isOwnVisitor(node)) return ticks(crowd.linksOf(self));
@@ -407,10 +415,10 @@ export class Detector {
       const patience = this.#patience(node, peer);
       const isAsked = silentMs >= times.ping;
       if (isAsked) this.#overdue(node, peer);
-      const isVouchedFor = peer.verdict === 'up' && this.#env.group.isQuiet(node);
+      const isVouchedFor = peer.verdict === 'up' && this.#env.routes.group.isQuiet(node);
       if (isVouchedFor) peer.heardAt = peer.heardOfAt = now;
       // If no peer answers, this node may be cut off, and pings all peers to find out. It waits longer if the ping would wake the sleeping keeper.
-      const mayBeAlone = aloneMs >= (this.#env.rest.isAsleep(node) ? times.suspectAfter : times.ping);
+      const mayBeAlone = aloneMs >= (this.#env.pacing.idle.isAsleep(node) ? times.suspectAfter : times.ping);
       if (isAsked || (!isVouchedFor && (this.#hasTurn(node, peer) || mayBeAlone))) this.#ping(node, peer, patience);
       // If all peers fell silent together, this node is cut off: each owes its answer from that moment ([MEM-3]).
       if (isAsked && aloneMs > times.suspectAfter) peer.owesSince = Math.min(peer.owesSince ?? now, now - aloneMs);
@@ -423,13 +431,15 @@ export class Detector {
 
   /** A member owes an answer that no request may be waiting for. In a group, the hub finds the silent tabs for all others. */
   #overdue(node: NodeId, { pings, owesSince = 0 }: Peer): void {
-    const { ring, group } = this.#env;
+    const { ring, routes } = this.#env;
     const ping = pings.find(({ sentAt }) => sentAt >= owesSince);
-    if (ping && ring.members.has(node) && !group.isOn) this.silence.missed(node, ping.sentAt);
+    if (ping && ring.members.has(node) && !routes.group.isOn) this.silence.missed(node, ping.sentAt);
   }
 
   #hasTurn(node: NodeId, { turnAt }: Peer): boolean {
-    return this.#env.now >= turnAt && (!this.#env.rest.defers(node) || this.#env.rest.mesh.isNeighbour(node));
+    return (
+      this.#env.now >= turnAt && (!this.#env.pacing.idle.defers(node) || this.#env.pacing.idle.mesh.isNeighbour(node))
+    );
   }
 
   /** How many ms the peer may owe an answer. If its answers mostly take long, it gets more time, up to twice as much. */
@@ -454,11 +464,11 @@ export class Detector {
 
   /** A suspect is asked about again and again, an unreachable member ever less often: other nodes may reach it by now. */
   #isProbeDue(node: NodeId, { verdict, probedAt, probes }: Peer): boolean {
-    const { now, ring, times, rest } = this.#env;
+    const { now, ring, times, pacing } = this.#env;
     if (verdict === 'up' || (verdict === 'unreachable' && !ring.members.has(node))) return false;
     // The hub announces a member that is back, so its tabs need not probe.
-    if (verdict === 'unreachable' && this.#env.group.isOn) return false;
-    return now - probedAt > backoff({ least: times.suspectAfter }, probes) && !rest.defersAll;
+    if (verdict === 'unreachable' && this.#env.routes.group.isOn) return false;
+    return now - probedAt > backoff({ least: times.suspectAfter }, probes) && !pacing.idle.defersAll;
   }
 
   #ping(node: NodeId, peer: Peer, patience: number): void {
@@ -487,17 +497,19 @@ export class Detector {
   }
 
   #probe(node: NodeId, peer: Peer): void {
-    const { now, out, timers, random, crowd } = this.#env;
+    const { now, out, timers, random } = this.#env;
+    const { crowd } = this.#env.routes;
     peer.probedAt = now;
     if (peer.verdict === 'unreachable') peer.probes = Math.min(peer.probes + 1, MOST_DOUBLINGS);
     // In a crowd, only members ask, and only about each other.
     const asked = crowd.isVisitor || crowd.isOwnVisitor(node) ? [] : this.#env.reach.peers();
     // A probe would wake the sleeping keeper for nothing: if the absent member had come back, the keeper would be awake.
-    const knowsNoMore = (other: NodeId): boolean => peer.verdict === 'unreachable' && this.#env.rest.isAsleep(other);
+    const knowsNoMore = (other: NodeId): boolean =>
+      peer.verdict === 'unreachable' && this.#env.pacing.idle.isAsleep(other);
     const others = asked.filter((other) => other !== node && this.usable(other) && !knowsNoMore(other));
     // In an idle room without a keeper, each node pings only two neighbours. So all peers get the probe, or they would not notice the silence
     // ([NET-23]).
-    const alertsAll = peer.linked && others.some((other) => this.#env.rest.mesh.isLazy(other));
+    const alertsAll = peer.linked && others.some((other) => this.#env.pacing.idle.mesh.isLazy(other));
     for (const other of alertsAll ? others : random.pick(others, PROBES))
       out.send(other, { type: 'probe', target: node });
     timers.at(now + this.#env.times.probeTimeout, { kind: 'probe', peer: node });

@@ -6,9 +6,10 @@
  * Shortcut: without it, sixteen phones that meet with separate rings take 2.7 MB, which is over the bound of their test.
  * Tests: sim/histories/everyday/stories.ts.
  */
-import type { Needs } from '../../capabilities/needs.ts';
+
 import type { NodeId } from '../../ids.ts';
 import type { MessageOf } from '../../message.ts';
+import type { Needs } from '../capabilities/needs.ts';
 
 /** In ms. A peer with a shorter round trip is not on a slow connection. */
 const NEAR_MS = 50;
@@ -17,7 +18,7 @@ const PER_TICK = { digests: 8, events: 40 };
 /** Unused allowance adds up over this many ticks, so a single change reaches all peers at once. */
 const SAVED_TICKS = 3;
 
-type Env = Needs<'placement' | 'reach' | 'crowd'>;
+type Env = Needs<'placement' | 'reach' | 'routes'>;
 
 export class GossipBudget {
   readonly #env: Env;
@@ -50,8 +51,8 @@ export class GossipBudget {
   }
 
   #isBounded(peer: NodeId): boolean {
-    const { self, placement, reach, crowd } = this.#env;
-    if (placement.isKept(self) || placement.isKept(peer) || crowd.isOwnVisitor(peer)) return false;
+    const { self, placement, reach, routes } = this.#env;
+    if (placement.isKept(self) || placement.isKept(peer) || routes.crowd.isOwnVisitor(peer)) return false;
     return this.#greeted.has(peer) && reach.roundTripTo(peer) > NEAR_MS;
   }
 

@@ -9,12 +9,12 @@
  * Scenarios: sim/scenarios/membership.test.ts.
  */
 
-import type { Needs } from '../../capabilities/needs.ts';
 import type { RingSettings } from '../../config.ts';
 import type { NodeId, Partition } from '../../ids.ts';
 import type { MessageOf, StatusReport } from '../../message.ts';
-import type { Condition } from '../../monitoring/alarms.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import { diskTimeoutMs } from '../../storage.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { droppedFacts } from '../ring/dropped-events.ts';
 import { checkpoint, foldHistory, type Ring } from '../ring/fold.ts';
 import { isGuestRing } from '../ring/guest-ring.ts';
@@ -26,7 +26,17 @@ import { areIrreconcilable, hasExhaustedStamps, isSharedByMajority } from './irr
 import { PartitionReports } from './partition-reports.ts';
 
 type Env = Needs<
-  'out' | 'timers' | 'random' | 'clocks' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'rest' | 'group'
+  | 'out'
+  | 'timers'
+  | 'random'
+  | 'clocks'
+  | 'placement'
+  | 'reach'
+  | 'inventory'
+  | 'events'
+  | 'routes'
+  | 'pacing'
+  | 'copies'
 >;
 
 /** The last `status` of a linked peer. */
@@ -65,7 +75,6 @@ const emptyDigest = digestWith(foldHistory([]), []);
 export class Membership {
   readonly partitionReports = new PartitionReports();
   readonly #env: Env;
-  readonly #ofOthers: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit' | 'runs' | 'group'>;
   #history: MembershipHistory = [];
   #digest = emptyDigest;
   #disk: Disk = { kind: 'stored' };
@@ -90,11 +99,23 @@ export class Membership {
   /** Wall time of the request to join: a ring that this node founds begins with it. */
   joinTime = 0;
 
-  /** `ofOthers`: the fields of a `status` that other parts of the node give. */
-  constructor(env: Env, ofOthers: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit' | 'runs' | 'group'>) {
+  constructor(env: Env) {
     this.#env = env;
-    this.#ofOthers = ofOthers;
     this.#budget = new GossipBudget(env);
+  }
+
+  register(on: Handlers): void {
+    const env = this.#env;
+    on.messages.handle(['status', 'history', 'news'], (message, from) => {
+      if (message.type === 'status' && env.routes.group.isQuiet(from)) return;
+      this.receive(from, message);
+      if (message.type === 'status') env.events.emit('statusHeard', from, message);
+      env.events.emit('historyMayHaveChanged');
+    });
+    on.timers.handle('gossip', (timer) => {
+      env.timers.repeat(env.now, env.times.gossip, timer);
+      this.gossip();
+    });
   }
 
   get ring(): Ring {
@@ -144,13 +165,19 @@ export class Membership {
     else this.#persist();
   }
 
+  /** Only now does this node know which partitions it has. */
+  allLoaded(): void {
+    this.announce();
+    for (const peer of this.#env.reach.linked()) this.greet(peer);
+  }
+
   /** Messages and replies wait for this write: an event that is on no disk could vanish. */
   #persist(): void {
     this.#disk = { kind: 'writing', write: this.#env.out.write({ kind: 'history', history: this.#history }, true) };
   }
 
   /** A write has ended. If the disk has refused it, `tick` writes the history again, with the news that came meanwhile. */
-  ended(write: number, complete: boolean): void {
+  writeEnded(write: number, complete: boolean): void {
     if (this.#disk.kind !== 'writing' || this.#disk.write !== write) return;
     this.#wasRefused = !complete;
     if (complete) this.#stored();
@@ -215,7 +242,7 @@ export class Membership {
   }
 
   /** Once the history is half full: its length, and the members that have another one ([RING-8]). */
-  get unfolded(): Condition['unfolded'] {
+  get unfolded(): { readonly length: number; readonly most: number; readonly waitsFor: readonly NodeId[] } | undefined {
     const waitsFor = this.#isHalfFull ? this.#toHaveIt.filter((node) => !this.#hasStored(node)) : [];
     const most = this.#env.limits.historyEvents;
     return waitsFor.length > 0 ? { length: this.#history.length, most, waitsFor } : undefined;
@@ -296,7 +323,7 @@ export class Membership {
    */
   greet(peer: NodeId): void {
     const env = this.#env;
-    if (env.group.isQuiet(peer)) return;
+    if (env.routes.group.isQuiet(peer)) return;
     // A node that still reads its storage may have any partition.
     const extras = env.inventory.isReading ? [...this.#ring.owners.keys()] : env.inventory.extras();
     const hints = env.inventory.partitionsOutsideTrees();
@@ -312,7 +339,8 @@ export class Membership {
       ...env.clocks.toTell(),
       ...(env.inventory.hasManyKeys && { hasManyKeys: true }),
       ...(env.options.syncedBy && { zone: env.zone }),
-      ...this.#ofOthers(peer),
+      ...env.routes.statusFor(peer),
+      ...env.copies.statusFor(peer),
     });
   }
 
@@ -325,7 +353,7 @@ export class Membership {
     this.#env.out.send(peer, message, this.#disk.kind === 'writing' ? this.#disk.write : undefined);
   }
 
-  lost(peer: NodeId): void {
+  peerDown(peer: NodeId): void {
     this.#peers.delete(peer);
     this.#budget.lost(peer);
     this.#sent.delete(peer);
@@ -360,7 +388,7 @@ export class Membership {
    */
   toTell(): readonly NodeId[] {
     const peersUp = this.#env.reach.peers();
-    if (peersUp.length <= TOLD_AT_ONCE || this.#lostLately || this.#env.group.isHub) return peersUp;
+    if (peersUp.length <= TOLD_AT_ONCE || this.#lostLately || this.#env.routes.group.isHub) return peersUp;
     return this.#env.random.pick(peersUp, FAN_OUT);
   }
 
@@ -369,12 +397,12 @@ export class Membership {
    * ([CROWD-7]). That is safe, because gateways push each change to their visitors.
    */
   gossip(): void {
-    const { crowd, random, rest } = this.#env;
+    const { routes, random, pacing } = this.#env;
     const { home } = this.#env.reach;
-    const hasOnlyHub = this.#env.group.isOn && this.#env.reach.peers().length === 1;
+    const hasOnlyHub = this.#env.routes.group.isOn && this.#env.reach.peers().length === 1;
     const rounds = hasOnlyHub ? ROUNDS_WITH_HUB : ROUNDS_WHEN_AGREED;
-    if (this.agreesWithAll && random.below(Math.max(rounds, home ? crowd.linksOf(home) : 0)) > 0) return;
-    for (const peer of random.pick(this.#env.reach.peers(), 1)) if (!rest.defers(peer)) this.greet(peer);
+    if (this.agreesWithAll && random.below(Math.max(rounds, home ? routes.crowd.linksOf(home) : 0)) > 0) return;
+    for (const peer of random.pick(this.#env.reach.peers(), 1)) if (!pacing.idle.defers(peer)) this.greet(peer);
   }
 
   receive(from: NodeId, message: MessageOf<'status' | 'history' | 'news'>): void {
@@ -485,7 +513,8 @@ export class Membership {
     this.#extras = extras;
     this.#hidden = hidden;
     this.#leaves = leaves;
-    for (const peer of this.#env.reach.peers()) if (!hasSameData || !this.#env.rest.isAsleep(peer)) this.greet(peer);
+    for (const peer of this.#env.reach.peers())
+      if (!hasSameData || !this.#env.pacing.idle.isAsleep(peer)) this.greet(peer);
     return true;
   }
 

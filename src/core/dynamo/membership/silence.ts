@@ -11,10 +11,10 @@
  * Scenarios: sim/scenarios/silent-peers.test.ts.
  */
 
-import type { Needs } from '../../capabilities/needs.ts';
 import type { NodeId } from '../../ids.ts';
+import type { Needs } from '../capabilities/needs.ts';
 
-type Env = Needs<'out' | 'timers' | 'placement' | 'reach' | 'rest' | 'group'>;
+type Env = Needs<'out' | 'timers' | 'placement' | 'reach' | 'routes' | 'pacing'>;
 
 /** The least limit is the longer of these multiples of `suspectAfter` and `hedgeAfter`: 600 ms by default, so that a request ends within a second. */
 const LEAST = { suspicions: 1 / 3, hedges: 1.5 };
@@ -184,22 +184,22 @@ export class Silence {
 
   /** Whether the ping may be waiting behind long messages ([NET-14]), or at the keeper. */
   #mayBeDelayed(node: NodeId): boolean {
-    const { group, reach } = this.#env;
-    const hub = reach.isDirect(node) ? undefined : group.hub;
+    const { routes, reach } = this.#env;
+    const hub = reach.isDirect(node) ? undefined : routes.group.hub;
     return this.#links.isBusy(node) || (hub !== undefined && (this.isLate(hub) || this.#links.isBusy(hub)));
   }
 
   /** Finds the other silent members now, so that a request does not try them one after the other. */
   #pingMembers(): void {
-    const { now, ring, rest } = this.#env;
+    const { now, ring, pacing } = this.#env;
     this.#roundAt = now;
-    for (const node of ring.members.keys()) if (!rest.isAsleep(node)) this.reported(node);
+    for (const node of ring.members.keys()) if (!pacing.idle.isAsleep(node)) this.reported(node);
   }
 
   /** An idle tab would notice the fault only after seconds. One name is enough, since each peer then makes its own round of pings. */
   #tellPeers(target: NodeId): void {
-    const { out, reach, group } = this.#env;
-    if (group.isOn) return;
+    const { out, reach, routes } = this.#env;
+    if (routes.group.isOn) return;
     for (const peer of reach.peers())
       if (reach.isUsable(peer) && !this.isLate(peer)) out.send(peer, { type: 'probe', target });
   }

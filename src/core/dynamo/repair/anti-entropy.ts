@@ -18,13 +18,12 @@
  */
 
 import { backoff } from '../../basics/backoff.ts';
-import type { Pulls } from '../../batching/pulls.ts';
-import type { Needs } from '../../capabilities/needs.ts';
 import { mustBeStrict } from '../../config.ts';
-import type { Forgetting } from '../../forgetting/forgetting.ts';
 import type { Dot, NodeId, Partition } from '../../ids.ts';
 import type { Listed, MessageOf, WantedKey } from '../../message.ts';
-import { SHORT_BYTES } from '../../pacing/link-progress.ts';
+import { SHORT_BYTES } from '../../message-contents.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -36,7 +35,6 @@ import {
   type Comparison,
   type Exchange,
   exchangesOf,
-  type Holders,
   type Listing,
   newComparison,
   WINDOW,
@@ -47,7 +45,20 @@ import type { HandOff } from './hand-off.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 
-type Env = Needs<'out' | 'calls' | 'random' | 'clocks' | 'placement' | 'reach' | 'pacing' | 'group' | 'storing'>;
+type Env = Needs<
+  | 'out'
+  | 'calls'
+  | 'random'
+  | 'clocks'
+  | 'placement'
+  | 'reach'
+  | 'pacing'
+  | 'events'
+  | 'routes'
+  | 'copies'
+  | 'keptNodes'
+  | 'forgetting'
+>;
 
 type Loader = Pick<EntryLoader, 'whenAllKnown' | 'whenEachKnown' | 'isLoading'>;
 
@@ -69,9 +80,6 @@ export class AntiEntropy {
   readonly #outgoing: Outgoing;
   readonly #handOff: HandOff;
   readonly #refusing: RefusingPeers;
-  readonly #forgetting: Forgetting;
-  readonly #pulls: Pulls;
-  readonly #holders: Holders;
   readonly #loader: Loader;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
@@ -88,9 +96,6 @@ export class AntiEntropy {
     outgoing: Outgoing,
     handOff: HandOff,
     refusing: RefusingPeers,
-    forgetting: Forgetting,
-    pulls: Pulls,
-    holders: Holders,
     loader: Loader,
   ) {
     this.#loader = loader;
@@ -99,9 +104,10 @@ export class AntiEntropy {
     this.#outgoing = outgoing;
     this.#handOff = handOff;
     this.#refusing = refusing;
-    this.#forgetting = forgetting;
-    this.#pulls = pulls;
-    this.#holders = holders;
+  }
+
+  register(on: Handlers): void {
+    on.messages.handle(['compared', 'leaves', 'listed'], (message, from) => this.receive(from, message));
   }
 
   /** Compares with a peer as soon as that is possible. */
@@ -115,8 +121,8 @@ export class AntiEntropy {
    * with the hub, they are most likely equal, and one digest shows that.
    */
   #soonest(peer: NodeId): number {
-    const { now, times, group, leaves } = this.#env;
-    if (leaves || !group.bringsKeysOf(peer)) return now;
+    const { now, times, routes, leaves } = this.#env;
+    if (leaves || !routes.group.bringsKeysOf(peer)) return now;
     return Math.min(now + times.syncAgain, this.#due.get(peer) ?? Number.POSITIVE_INFINITY);
   }
 
@@ -144,7 +150,7 @@ export class AntiEntropy {
   tick(): void {
     for (const session of this.#sessions.values()) this.#dropIfSilent(session);
     for (const peer of this.#handOff.uncovered()) {
-      const isAboutToBeCovered = this.#sessions.has(peer) && this.#env.group.expects(peer);
+      const isAboutToBeCovered = this.#sessions.has(peer) && this.#env.routes.group.expects(peer);
       if (!isAboutToBeCovered && !this.#refusing.isPaused(peer)) this.#due.set(peer, this.#soonest(peer));
     }
     for (const peer of [...this.#due.keys()]) {
@@ -155,7 +161,7 @@ export class AntiEntropy {
   }
 
   /** The peer is suspected: its comparison is dropped. When the peer is back, it is `due`. */
-  forget(peer: NodeId): void {
+  outOfReach(peer: NodeId): void {
     this.#busyRounds.delete(peer);
     this.#due.delete(peer);
     this.#sessions.delete(peer);
@@ -200,15 +206,15 @@ export class AntiEntropy {
   #begin(peer: NodeId, isLikelyEqual = !this.#busyRounds.has(peer)): void {
     const { now, out, calls } = this.#env;
     if (this.#sessions.has(peer) || !this.#env.reach.isUsable(peer) || !this.#replica.hasRoots) return;
-    if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
-    if (this.#holders.movesManyKeys) return;
+    if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#env.forgetting.catchUp()) return;
+    if (this.#env.pacing.movesManyKeys()) return;
     this.#due.delete(peer);
-    const partitions = this.#handOff.toCompare(peer).filter((partition) => !this.#pulls.isUnderWay(partition));
+    const partitions = this.#handOff.toCompare(peer).filter((partition) => !this.#env.pacing.isPulling(partition));
     if (partitions.length === 0) return;
     const revisions = new Map(partitions.map((partition) => [partition, this.#replica.revision(partition)]));
     const toHandOver = new Set(partitions.filter((partition) => this.#handsOver(partition)));
     const strict = toHandOver.size > 0;
-    const isBrief = isLikelyEqual && (!strict || this.#env.group.expects(peer)) && partitions.length > FEW_ROOTS;
+    const isBrief = isLikelyEqual && (!strict || this.#env.routes.group.expects(peer)) && partitions.length > FEW_ROOTS;
     const isFromSummary = !this.#replica.isOpen;
     const id = calls.nextId();
     const session = newComparison({ id, peer, revisions, toHandOver, isBrief, isFromSummary, heardAt: now });
@@ -300,7 +306,7 @@ export class AntiEntropy {
     // The peer has probably missed keys where no recent request explains the difference. If it has just returned, it
     // reports its partitions as partial, and may have missed keys in those that requests have used, too.
     const behind = new Set([...unused, ...differing.filter((partition) => session.partial.has(partition))]);
-    const missed = replica.log.keys.filter((key) => behind.has(replica.place(key).partition));
+    const missed = this.#env.keptNodes.recentKeys().filter((key) => behind.has(replica.place(key).partition));
     const explained = new Set(missed.map((key) => replica.place(key).partition));
     if (rounds === 0 && missed.length > 0 && unused.every((each) => explained.has(each)) && !this.#loader.isLoading) {
       // If no request has used these partitions, no write is on its way. A difference in the next round then loads the entries at once.
@@ -336,11 +342,12 @@ export class AntiEntropy {
   }
 
   #descend(session: Comparison, known: MessageOf<'compared'>['differ']): void {
-    this.#pulls.peerHas(
+    this.#env.events.emit(
+      'peerHas',
       session.peer,
       known.map(({ partition }) => partition),
     );
-    const rest = known.filter(({ partition }) => !this.#pulls.isUnderWay(partition));
+    const rest = known.filter(({ partition }) => !this.#env.pacing.isPulling(partition));
     // Other owners may bring the same keys: in a random order, fewer of them come twice.
     session.differ.push(...this.#env.random.pick(rest, rest.length));
     this.#next(session);
@@ -388,7 +395,7 @@ export class AntiEntropy {
   #listed(session: Comparison, { partition, entries, more }: MessageOf<'listed'>): void {
     const stage = session.stages.get(partition);
     if (stage?.kind !== 'listing') return;
-    if (this.#holders.movesManyKeys) return this.#putOff(session, this.#env.times.syncAgain);
+    if (this.#env.pacing.movesManyKeys()) return this.#putOff(session, this.#env.times.syncAgain);
     const upTo = more ? entries.at(-1)?.key : undefined;
     // A peer that says that there is more, and gets no further, is ignored.
     if (upTo !== undefined && upTo <= stage.after) return;
@@ -438,7 +445,7 @@ export class AntiEntropy {
   }
 
   #lacks(listed: Listed): boolean {
-    if (!this.#env.storing.hasOwners(listed.key)) return false;
+    if (!this.#env.copies.hasOwners(listed.key)) return false;
     return this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed);
   }
 
@@ -513,7 +520,7 @@ export class AntiEntropy {
   }
 
   /** A state has come from a peer, perhaps one that was asked for. */
-  received(from: NodeId, key: string): void {
+  syncReceived(from: NodeId, key: string): void {
     const session = this.#sessions.get(from);
     if (!session?.wanted.delete(key)) return;
     session.heardAt = this.#env.now;

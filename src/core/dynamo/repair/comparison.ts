@@ -8,16 +8,6 @@ import type { Listed } from '../../message.ts';
 /** Keys that one comparison asks for at once. */
 export const WINDOW = 64;
 
-/**
- * Tells of other transfers. A comparison waits while this node fetches many keys of a prefix that it *holds* (stores in
- * full), or sends those of an import, since it would move the same keys a second time ([AE-11]).
- */
-export interface Holders {
-  readonly movesManyKeys: boolean;
-  /** Whether the peer may have keys that a prefix watch of this node has yet to get. */
-  awaits(peer: NodeId): boolean;
-}
-
 /** The stage of a partition that differs. */
 type Stage = { readonly kind: 'descending'; readonly branches: readonly number[] } | Listing | Exchange;
 

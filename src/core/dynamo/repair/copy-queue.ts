@@ -4,10 +4,11 @@
  * follows the bandwidth. It decides which copy is next; outgoing.ts sends it.
  * The invariants: a key waits once and is under way once, and no copy waits for one of a larger size class.
  */
+
 import { type Dot, sameDot } from '../../ids.ts';
 import { limits } from '../../limits.ts';
 import type { StoreReason } from '../../message.ts';
-import { SHORT_BYTES } from '../../pacing/link-progress.ts';
+import { SHORT_BYTES } from '../../message-contents.ts';
 import type { KeyState } from '../version/state.ts';
 
 /** In rising order: the receiver's handling of each reason includes that of the earlier ones. So a copy for two reasons takes the later one. */

@@ -48,7 +48,7 @@ test('[XFER-1] a copy that a peer has taken over counts until the peer is out of
   const { handOff, primaries, cover } = holder();
   const [gone = ''] = primaries;
   cover();
-  handOff.forget(gone);
+  handOff.outOfReach(gone);
   expect(handOff.uncovered()).toEqual(new Set([gone]));
 });
 

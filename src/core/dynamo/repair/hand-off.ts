@@ -13,20 +13,21 @@
  * A kept node is whole once it has learnt all from the nodes within reach, and stays so while it is away ([KEEP-3]). Its
  * purpose is to serve a room whose tabs are gone for good, so it does not wait for them.
  */
-import type { Needs } from '../../capabilities/needs.ts';
+
 import type { NodeId, Partition } from '../../ids.ts';
 import type { SlicedWork } from '../../step/slices.ts';
 import type { Alive } from '../../storage.ts';
+import type { Opening } from '../capabilities/events.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Ring } from '../ring/fold.ts';
 import { keeperZone } from '../ring/kept.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 
-type Env = Needs<'out' | 'slices' | 'placement' | 'reach' | 'inventory' | 'holds' | 'group' | 'unsynced'>;
+type Env = Needs<'out' | 'slices' | 'placement' | 'reach' | 'inventory' | 'events' | 'copies' | 'routes'>;
 
 type Completeness = Pick<Alive, 'ring' | 'partial'>;
-type OnLearnt = (from: NodeId, partition: Partition) => void;
 
 /** The progress of catching up on one partition. It is valid only while the partition's count of lost values is still `losses`. */
 interface Learnt {
@@ -41,7 +42,6 @@ export class HandOff {
   readonly #env: Env;
   readonly #replica: Replica;
   readonly #refusing: RefusingPeers;
-  readonly #onLearnt: OnLearnt | undefined;
   readonly #covered = new Map<NodeId, Map<Partition, number>>();
   readonly #learnt = new Map<Partition, Learnt>();
   /** The partitions that are whole: this node has caught up while no node with their data was absent, or has learnt all from a whole node. */
@@ -70,11 +70,10 @@ export class HandOff {
   /** The partition whose keys are being dropped, since it is handed over. */
   #dropping: Partition | undefined;
 
-  constructor(env: Env, replica: Replica, refusing: RefusingPeers, onLearnt?: OnLearnt) {
+  constructor(env: Env, replica: Replica, refusing: RefusingPeers) {
     this.#env = env;
     this.#replica = replica;
     this.#refusing = refusing;
-    this.#onLearnt = onLearnt;
   }
 
   /** Storage was opened, or this node's ring has become part of a larger one: this node may have missed anything. */
@@ -91,10 +90,10 @@ export class HandOff {
     for (const peer of peers) this.#unaware.add(peer);
   }
 
-  /**
-   * Storage was opened. `note`: the record of this node's last run, which lists the partitions that were not whole. The others that it owned were.
-   */
-  opened(note: Completeness): void {
+  /** Storage was opened. The note of this node's last run lists the partitions that were not whole. The others that it owned were. */
+  loading({ history, alive: note }: Opening): void {
+    // A new database has no data, even if the ring names its node as an owner.
+    if (history.length === 0 || note === undefined) return;
     const { self, ring } = this.#env;
     const owned = partitionsOf(ring, self);
     // The note may be about an earlier ring than the disk has: the disk has refused a later note, or the node was still
@@ -108,7 +107,7 @@ export class HandOff {
   }
 
   /** A peer that has gone may come back without its data. */
-  forget(peer: NodeId): void {
+  outOfReach(peer: NodeId): void {
     this.#covered.delete(peer);
     this.#wholeAt.delete(peer);
     this.#unaware.delete(peer);
@@ -146,7 +145,7 @@ export class HandOff {
   /** This node lacks nothing that the peer had of the partition. `isWhole`: the peer has said that it had all. */
   learnt(partition: Partition, from: NodeId, isWhole: boolean): void {
     if (!this.#env.placement.owns(partition)) return;
-    this.#onLearnt?.(from, partition);
+    this.#env.events.emit('compared', from, partition);
     const losses = this.#replica.losses.of(partition);
     if (isWhole) this.#whole.add(partition);
     const learnt = this.#learnt.get(partition);
@@ -176,7 +175,7 @@ export class HandOff {
    * the sync state, which tracks how up to date this tab is, counts it ([SYNC-13]).
    */
   becameEqual(peer: NodeId, partitions: readonly Partition[]): void {
-    for (const partition of partitions) this.#onLearnt?.(peer, partition);
+    for (const partition of partitions) this.#env.events.emit('compared', peer, partition);
   }
 
   /** Another owner has called these partitions incomplete. This node doubts them too, since it may know of fewer former owners. */
@@ -337,7 +336,7 @@ export class HandOff {
     // Between a kept node and a tab, the kept node begins.
     const isFirst = this.#isKept === this.#env.placement.isKept(peer) ? self < peer : this.#isKept;
     const begins = this.#unaware.delete(peer) || isFirst;
-    const isBehindHub = this.#env.group.bringsKeysOf(peer);
+    const isBehindHub = this.#env.routes.group.bringsKeysOf(peer);
     return partitionsOf(ring, peer).filter((partition) => {
       if (this.#env.placement.owns(partition)) return isBehindHub ? this.#mustLearn(partition, peer) : begins;
       if (this.#isLeftToHolds(peer, partition)) return false;
@@ -375,9 +374,9 @@ export class HandOff {
 
   #isUncovered(peer: NodeId, partition: Partition): boolean {
     if (!this.#replica.forest.has(partition) || this.#dropping === partition) return false;
-    const { unsynced, holds } = this.#env;
+    const { copies } = this.#env;
     if (this.#isLeftToHolds(peer, partition))
-      return holds.isCatchingUp || this.#replica.forest.allKeys(partition).some((key) => unsynced.keys.has(key));
+      return copies.isCatchingUp() || this.#replica.forest.allKeys(partition).some((key) => copies.isUnsynced(key));
     return this.#covered.get(peer)?.get(partition) !== this.#replica.revision(partition);
   }
 
@@ -387,11 +386,11 @@ export class HandOff {
    * one, whereas a comparison would make the keeper load all its entries ([WAKE-6]).
    */
   #isLeftToHolds(peer: NodeId, partition: Partition): boolean {
-    const { unsynced, holds, leaves } = this.#env;
+    const { copies, leaves } = this.#env;
     const replica = this.#replica;
     // Only a comparison tells the keeper that a former owner had all of the partition ([GET-13]).
-    if (!unsynced.isConfirmedBy(peer) || leaves || !replica.isOpen || this.#wereWhole.has(partition)) return false;
-    return replica.forest.has(partition) && replica.forest.allKeys(partition).every((key) => holds.covers(key));
+    if (!copies.isConfirmedBy(peer) || leaves || !replica.isOpen || this.#wereWhole.has(partition)) return false;
+    return replica.forest.has(partition) && replica.forest.allKeys(partition).every((key) => copies.isHeld(key));
   }
 
   /** The primaries that still have to take something over. */
@@ -422,7 +421,7 @@ export class HandOff {
       for (const [key, entry] of entries) {
         // This loop spans several steps. If the ring or a peer has changed meanwhile, it stops, and the remaining keys are compared again.
         if (this.#dropping !== partition) break;
-        const isHeld = this.#env.holds.keeps(key);
+        const isHeld = this.#env.copies.staysHere(key);
         if (this.#replica.indexed(key)?.entry === entry && (isHandedOver || isHeld)) this.#replica.drop(key, isHeld);
         yield;
       }
@@ -439,18 +438,18 @@ export class HandOff {
   #handedOverKeys(partition: Partition): string[] {
     const env = this.#env;
     const { forest } = this.#replica;
-    if (this.#isHandedOver(partition)) return forest.allKeys(partition).filter((key) => !env.unsynced.needsEntry(key));
+    if (this.#isHandedOver(partition)) return forest.allKeys(partition).filter((key) => !env.copies.needsEntry(key));
     const present = env.placement.preference(partition).primaries.filter((peer) => env.reach.isUsable(peer));
     if (present.length === 0 || present.some((peer) => this.#isUncovered(peer, partition))) return [];
     // If some keys are not held, none is given up, so that this node can still tell a new owner that it has the whole partition ([GET-13]).
     const keys = forest.allKeys(partition);
-    return keys.every((key) => env.holds.covers(key)) ? keys : [];
+    return keys.every((key) => env.copies.isHeld(key)) ? keys : [];
   }
 
   /** Whether other nodes have all that is here, even if this node's disk refuses to delete it. */
   get hasHandedOverAll(): boolean {
     return (
-      this.#env.holds.isHandedOver &&
+      this.#env.copies.isHandedOver() &&
       this.#env.inventory.partitionsOutsideTrees().length === 0 &&
       this.#env.inventory.extras().every((partition) => this.#isHandedOver(partition))
     );
@@ -458,8 +457,8 @@ export class HandOff {
 
   /** Whether all that this leaving node has is also at an owner that stays. That may be too few copies for the leave to end ([HOST-32]). */
   get isCopiedElsewhere(): boolean {
-    const { self, ring, placement, reach, holds, inventory } = this.#env;
-    if (ring.members.has(self) || !holds.isHandedOver || inventory.partitionsOutsideTrees().length > 0) return false;
+    const { self, ring, placement, reach, copies, inventory } = this.#env;
+    if (ring.members.has(self) || !copies.isHandedOver() || inventory.partitionsOutsideTrees().length > 0) return false;
     const hasCopy = (peer: NodeId, partition: Partition): boolean =>
       reach.isLeaving(peer) === false && !this.#isUncovered(peer, partition);
     return inventory

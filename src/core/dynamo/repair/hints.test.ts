@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { defaultOptions } from '../../config.ts';
 import { limits } from '../../limits.ts';
 import { RingNode } from '../../node.ts';
-import { Pacing } from '../../pacing/pacing.ts';
 import { compose } from '../../wiring/compose.ts';
+import { nothingReaped } from '../extensions/forgetting.ts';
 import { asHint, open } from '../replica/opened.fixture.ts';
 import { Replica } from '../replica/replica.ts';
 import { ValueReader } from '../replica/value-reader.ts';
@@ -39,7 +39,7 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
   const opened = { storeId: self, epoch: 1, history, entries: [] };
   node.step(1, { type: 'opened', opened });
   node.step(2, { type: 'peer-up', peer: back });
-  const replica = new CountingReplica(parts.env.out, limits);
+  const replica = new CountingReplica(parts.env.out, limits, { reaped: nothingReaped });
   open(replica, opened);
   // Keys of which the other two are the owners.
   const isForeign = (key: string) => !parts.env.placement.preferenceOf(key).primaries.includes(self);
@@ -52,18 +52,11 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
   }
   const { env } = parts;
   // As behind a relay, the node does not see the progress of its messages.
-  const pacing = new Pacing({ env, nextHop: (peer) => peer, isDirectPeer: () => false });
+  vi.spyOn(env.reach, 'isDirectPeer').mockReturnValue(false);
+  vi.spyOn(env.pacing.uplink, 'longestFor').mockReturnValue(Number.POSITIVE_INFINITY);
+  vi.spyOn(env.copies, 'stateToSend').mockImplementation((key) => replica.state(key));
   const refusing = new RefusingPeers(env);
-  const outgoing = new Outgoing({
-    uplink: { longestFor: () => Number.POSITIVE_INFINITY, begin: () => () => undefined },
-    env,
-    pacing,
-    refusing,
-    values: new ValueReader(env, replica, parts.loader),
-    stateOf: (key) => replica.state(key),
-    isAwaited: () => false,
-    takesOffers: () => false,
-  });
+  const outgoing = new Outgoing({ env, refusing, values: new ValueReader(env, replica, parts.loader) });
   const sent = (): number[] => {
     outgoing.stepped();
     return env.out

@@ -9,10 +9,12 @@
  * least W nodes. So a write that W nodes had on disk reaches W owners, and a put that asked for more than W reaches most owners.
  * Scenarios: sim/scenarios/hints.test.ts.
  */
-import type { Needs } from '../../capabilities/needs.ts';
+
 import type { NodeId, Partition } from '../../ids.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { SlicedWork } from '../../step/slices.ts';
 import type { Entry } from '../../storage.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Replica } from '../replica/replica.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { Seen } from '../version/seen.ts';
@@ -21,7 +23,7 @@ import type { CopyOutcome } from './copy-queue.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 
-type Env = Needs<'out' | 'slices' | 'clocks' | 'placement' | 'reach' | 'holds' | 'unsynced'>;
+type Env = Needs<'out' | 'slices' | 'clocks' | 'placement' | 'reach' | 'timers' | 'copies'>;
 
 /** Old hints that stay because too few other primaries are within reach, and their owners. */
 export interface Stranded {
@@ -48,6 +50,14 @@ export class Hints {
     this.#replica = replica;
     this.#outgoing = outgoing;
     this.#refusing = refusing;
+  }
+
+  register(on: Handlers): void {
+    on.timers.handle('hints', (timer) => {
+      const { timers, now, times } = this.#env;
+      timers.repeat(now, times.hintScan, timer);
+      this.scan();
+    });
   }
 
   /** The periodic scan: delivers the hints of each owner that can be used. */
@@ -105,8 +115,8 @@ export class Hints {
     if (this.#env.placement.isKept(owner)) this.#keptBy.set(seen, [...(this.#keptBy.get(seen) ?? []), owner]);
     this.#since.delete(owner);
     const rest = hintFor.filter((other) => other !== owner);
-    if (rest.length > 0 || this.#env.unsynced.needsEntry(key)) this.#replica.setHintFor(key, rest);
-    else this.#replica.drop(key, this.#env.holds.keeps(key));
+    if (rest.length > 0 || this.#env.copies.needsEntry(key)) this.#replica.setHintFor(key, rest);
+    else this.#replica.drop(key, this.#env.copies.staysHere(key));
   }
 
   /**
@@ -139,7 +149,7 @@ export class Hints {
     const owners = this.#addressees(hintFor, indexed.partition);
     // If this node *holds* the key (stores its whole prefix), the kept nodes are not added. The hold sends them what
     // they lack anyway, and the hint would be sent again at each visit.
-    const now = this.#env.holds.covers(key) ? owners : this.#withKeptNodes(owners, seen);
+    const now = this.#env.copies.isHeld(key) ? owners : this.#withKeptNodes(owners, seen);
     if (now === hintFor) return false;
     this.#replica.setHintFor(key, now);
     return true;

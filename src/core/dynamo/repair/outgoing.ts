@@ -12,14 +12,12 @@
  * Scenarios: sim/scenarios/slow-links.test.ts, sim/scenarios/large-values.test.ts.
  */
 
-import type { Needs } from '../../capabilities/needs.ts';
 import { type Dot, type NodeId, sameDot } from '../../ids.ts';
 import type { MessageOf } from '../../message.ts';
-import { lengthOf } from '../../pacing/contents.ts';
-import { SHORT_BYTES } from '../../pacing/link-progress.ts';
-import type { Pacing } from '../../pacing/pacing.ts';
-import type { Uplink } from '../../pacing/uplink.ts';
+import { lengthOf, SHORT_BYTES } from '../../message-contents.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { pagedBytes, partsOf } from '../replica/message-bytes.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import {
@@ -43,14 +41,9 @@ import {
 } from './copy-queue.ts';
 
 interface Parts {
-  readonly env: Needs<'out' | 'calls' | 'placement' | 'reach' | 'unsynced'>;
-  readonly pacing: Pick<Pacing, 'isOverdue' | 'carried'>;
-  readonly uplink: Pick<Uplink, 'longestFor' | 'begin'>;
+  readonly env: Needs<'out' | 'calls' | 'placement' | 'reach' | 'pacing' | 'copies'>;
   readonly values: Pick<ValueReader, 'read'>;
   readonly refusing: { refused(peer: NodeId): void; stored(peer: NodeId): void; windowOf(peer: NodeId): number };
-  stateOf(key: string): KeyState;
-  isAwaited(key: string): boolean;
-  takesOffers(peer: NodeId): boolean;
 }
 
 /** A copy under way. */
@@ -96,14 +89,24 @@ export class Outgoing implements CallOwner {
     this.#parts = parts;
   }
 
+  register(on: Handlers): void {
+    on.callers.set('copy', this);
+  }
+
   /** The peer lacks something of the key. `ended` replaces an earlier listener for the same key and reason. */
   add(to: NodeId, key: string, terms: CopyTerms, ended?: (outcome: CopyOutcome) => void): void {
-    const { stateOf, isAwaited } = this.#parts;
+    const { env } = this.#parts;
     const queue = this.#queues.get(to) ?? new CopyQueue();
     this.#queues.set(to, queue);
-    const state = stateOf(key);
+    const state = env.copies.stateToSend(key);
     const bytes = pagedBytes(key, { seen: state.seen, live: newsIn(state, terms.known) });
-    queue.add({ ...terms, key, bytes, isAwaited: isAwaited(key), listeners: ended ? { [terms.reason]: ended } : {} });
+    queue.add({
+      ...terms,
+      key,
+      bytes,
+      isAwaited: env.copies.isUnsynced(key),
+      listeners: ended ? { [terms.reason]: ended } : {},
+    });
     this.#hasChanged = true;
   }
 
@@ -115,14 +118,15 @@ export class Outgoing implements CallOwner {
   stepped(): void {
     if (!this.#hasChanged) return;
     this.#hasChanged = false;
-    const { env, uplink, refusing } = this.#parts;
+    const { env, refusing } = this.#parts;
     // All peers share this node's uplink. While a kept node has long copies to get, the other peers get none, since the kept node passes long
     // values on to them.
     const feedsKeptNode = [...this.#queues].some(
       ([peer, { hasLongCopies }]) => hasLongCopies && env.placement.isKept(peer),
     );
     for (const [to, queue] of [...this.#queues]) {
-      const longest = feedsKeptNode && !env.placement.isKept(to) ? env.limits.answerBytes : uplink.longestFor(to);
+      const longest =
+        feedsKeptNode && !env.placement.isKept(to) ? env.limits.answerBytes : env.pacing.uplink.longestFor(to);
       const copies = queue.take(env.reach.windowTo(to), longest, refusing.windowOf(to));
       // A peer that gets a long copy moves to the end of the map, so that the peer that has waited longest gets the next turn.
       if (copies.some(isLong) && this.#queues.delete(to)) this.#queues.set(to, queue);
@@ -131,16 +135,16 @@ export class Outgoing implements CallOwner {
   }
 
   #begin(to: NodeId, queue: CopyQueue, copy: Copy): void {
-    const { env, uplink, stateOf, isAwaited, takesOffers } = this.#parts;
-    const freeUplink = isLong(copy) ? uplink.begin(to) : undefined;
-    const state = stateOf(copy.key);
+    const { env } = this.#parts;
+    const freeUplink = isLong(copy) ? env.pacing.uplink.begin(to) : undefined;
+    const state = env.copies.stateToSend(copy.key);
     const versions = newsIn(state, copy.known);
     const sent = partsOf(versions, env.limits.partBytes).length > 1 ? new Set<VersionMetadata>() : undefined;
     const call = this.#newCall({ to, queue, copy, state, versions, sent, lacksValue: false, freeUplink });
     // An offer costs a round trip. The peer is unlikely to have a write that a user waits for, so such a write is offered only if it is large.
-    const unofferedBytes = isAwaited(copy.key) ? env.limits.frameBytes : SHORT_BYTES;
+    const unofferedBytes = env.copies.isUnsynced(copy.key) ? env.limits.frameBytes : SHORT_BYTES;
     if (sent) return this.#offer(call);
-    if (takesOffers(to) && sizeOf(versions) > unofferedBytes) this.#offer(call);
+    if (env.reach.isDirectPeer(to) && sizeOf(versions) > unofferedBytes) this.#offer(call);
     else this.#read(call, versions, (found) => this.#store(call, found));
   }
 
@@ -166,34 +170,34 @@ export class Outgoing implements CallOwner {
 
   /** Sends the values. If another message has carried one of them over this link since the copy was queued or offered, sends an offer instead. */
   #store(call: Call, found: readonly Version[]): void {
-    const { pacing, stateOf } = this.#parts;
+    const { env } = this.#parts;
     const { id, transfer } = call;
     const { to, state, versions } = transfer;
     const { key, reason, strict } = transfer.copy;
-    if (found.some((version) => pacing.carried.spare(to, key, version))) return this.#offer(call);
+    if (found.some((version) => env.pacing.carried.omit(to, key, version))) return this.#offer(call);
     if (this.#isBehindValues(transfer)) return this.#giveUp(call);
     transfer.lacksValue = found.length < versions.length;
-    const delta = foundPartOf(state, versions, found, stateOf(key));
+    const delta = foundPartOf(state, versions, found, env.copies.stateToSend(key));
     this.#send(call, { type: 'store', id, key, reason, strict, hintFor: [], ...delta });
   }
 
   /** Sends the next of the values that the peer lacks. The peer keeps those that it has got, so a later copy goes on where this one ends. */
   #sendPart(call: Call, sent: Set<VersionMetadata>, lacking: readonly Dot[]): void {
-    const { env, pacing } = this.#parts;
+    const { env } = this.#parts;
     const { to, copy, versions } = call.transfer;
     const wanted = lacking.flatMap((dot) => versionAt(versions, dot) ?? []);
     // The peer has had no room for an earlier part.
     if (wanted.length === 0 || wanted.some((version) => sent.has(version))) return this.#giveUp(call);
     const [part = []] = partsOf(wanted, env.limits.partBytes);
     // Another message has just carried one of the values, so the peer may have it by now.
-    if (part.filter((version) => pacing.carried.spare(to, copy.key, version)).length > 0) return this.#offer(call);
+    if (part.filter((version) => env.pacing.carried.omit(to, copy.key, version)).length > 0) return this.#offer(call);
     for (const version of part) sent.add(version);
     // A value that is not found was replaced or lost, so the key has another state by now.
     this.#read(call, part, (found) => (found.length < part.length ? this.#giveUp(call) : this.#offer(call, found)));
   }
 
   #isBehindValues({ to, copy, versions }: Transfer): boolean {
-    return versions.some((version) => this.#parts.pacing.carried.isUnderWay(to, copy.key, version));
+    return versions.some((version) => this.#parts.env.pacing.carried.isUnderWay(to, copy.key, version));
   }
 
   #send(call: Call, message: MessageOf<'offer' | 'store'>): void {
@@ -230,13 +234,14 @@ export class Outgoing implements CallOwner {
   }
 
   #stored(transfer: Transfer): void {
-    const { env, stateOf } = this.#parts;
+    const { env } = this.#parts;
     const { to, queue, copy, state, lacksValue } = transfer;
     const outcome = { kind: 'stored', state, lacksValue } as const;
     this.#parts.refusing.stored(to);
-    if (!lacksValue) env.unsynced.committed(to, copy.key, state.seen);
+    if (!lacksValue) env.copies.committed(to, copy.key, state.seen);
     const next = queue.waiting(copy.key);
-    const isNeedless = next !== undefined && satisfies(copy, next) && merge(state, stateOf(copy.key)) === state;
+    const isNeedless =
+      next !== undefined && satisfies(copy, next) && merge(state, env.copies.stateToSend(copy.key)) === state;
     if (isNeedless) queue.remove(next);
     this.#end(transfer, outcome);
     if (isNeedless) tell(next, outcome);
@@ -275,11 +280,11 @@ export class Outgoing implements CallOwner {
 
   /** Gives up the copies whose acks are overdue. */
   tick(): void {
-    const { env, pacing } = this.#parts;
+    const { env } = this.#parts;
     for (const call of this.#underWay.values()) {
       const { id, transfer, sentAt, bytes } = call;
       const wait = { id, dueAt: sentAt + env.times.requestTimeout, bytes, isAck: true };
-      if (pacing.isOverdue(transfer.to, wait)) this.#giveUp(call);
+      if (env.pacing.isOverdue(transfer.to, wait)) this.#giveUp(call);
     }
     for (const [peer, { isEmpty }] of this.#queues) if (isEmpty) this.#queues.delete(peer);
     // The uplink may have become free.
@@ -287,13 +292,13 @@ export class Outgoing implements CallOwner {
   }
 
   /** The peer is out of reach, so all its copies end as lost. carried-values.ts still remembers the values in transit, which may yet arrive. */
-  forget(peer: NodeId): void {
+  outOfReach(peer: NodeId): void {
     for (const copy of this.#queues.get(peer)?.removeFrom() ?? []) tell(copy, { kind: 'lost' });
     for (const call of this.#underWay.values()) if (call.transfer.to === peer) this.#giveUp(call);
   }
 
   /** Storage was opened again, and may have other keys. */
   clear(): void {
-    for (const peer of this.#queues.keys()) this.forget(peer);
+    for (const peer of this.#queues.keys()) this.outOfReach(peer);
   }
 }

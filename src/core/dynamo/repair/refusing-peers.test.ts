@@ -15,7 +15,7 @@ function pause(refusing: RefusingPeers, env: { now: number }, now: number): numb
 }
 
 test('[STO-11] a peer whose disk refuses gets pauses that double, up to half a minute', () => {
-  const env = { ...room, now: 0, rest: awake };
+  const env = { ...room, now: 0, pacing: { idle: awake } };
   const refusing = new RefusingPeers(env);
   const pauses: number[] = [];
   for (let now = 0; pauses.length < 7; now += 100_000) pauses.push(pause(refusing, env, now));
@@ -23,7 +23,7 @@ test('[STO-11] a peer whose disk refuses gets pauses that double, up to half a m
 });
 
 test('[STO-11] refusals of what was sent together count as one, and an accepted copy ends the pause', () => {
-  const env = { ...room, now: 0, rest: awake };
+  const env = { ...room, now: 0, pacing: { idle: awake } };
   const refusing = new RefusingPeers(env);
   const isPausedAt = (now: number): boolean => {
     env.now = now;
@@ -37,7 +37,7 @@ test('[STO-11] refusals of what was sent together count as one, and an accepted 
 
 test('[RETRY-1] after three retries, a sleeping keeper is left alone for minutes, or until it wakes', () => {
   let wokeAt = Number.POSITIVE_INFINITY;
-  const env = { ...room, now: 0, rest: { defers: () => true, asleepUntil: () => wokeAt } };
+  const env = { ...room, now: 0, pacing: { idle: { defers: () => true, asleepUntil: () => wokeAt } } };
   const refusing = new RefusingPeers(env);
   const seconds = Array.from({ length: 8 }, () => pause(refusing, env, env.now) / 1000);
   expect(seconds).toEqual([1, 2, 4, 300, 600, 1200, 1800, 1800]);
@@ -47,7 +47,7 @@ test('[RETRY-1] after three retries, a sleeping keeper is left alone for minutes
 });
 
 test('[RETRY-1] a copy that fits into a full keeper earns one quick retry, and the long delays go on', () => {
-  const env = { ...room, ring: { members: new Map([[peer, { zone: keeperZone }]]) }, now: 0, rest: awake };
+  const env = { ...room, ring: { members: new Map([[peer, { zone: keeperZone }]]) }, now: 0, pacing: { idle: awake } };
   const refusing = new RefusingPeers(env);
   const seconds = (length: number) => Array.from({ length }, () => pause(refusing, env, env.now) / 1000);
   expect(seconds(4)).toEqual([1, 2, 4, 300]);

@@ -9,6 +9,8 @@
 
 import { retryDelay, wakingRetryDelay } from '../../basics/retry-policy.ts';
 import type { NodeId } from '../../ids.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { keeperZone } from '../ring/kept.ts';
 
 /** After this many acks in a row, the peer's breaker is removed. */
@@ -18,7 +20,7 @@ interface Env {
   readonly now: number;
   readonly ring: { readonly members: ReadonlyMap<NodeId, { readonly zone: string }> };
   readonly reach: { isDirect(peer: NodeId): boolean };
-  readonly rest: { defers(peer: NodeId): boolean; asleepUntil(peer: NodeId): number };
+  readonly pacing: { readonly idle: { defers(peer: NodeId): boolean; asleepUntil(peer: NodeId): number } };
 }
 
 interface Breaker {
@@ -37,6 +39,13 @@ export class RefusingPeers {
 
   constructor(env: Env) {
     this.#env = env;
+  }
+
+  register(on: Handlers, { env }: { readonly env: Needs<'placement'> }): void {
+    // An ack of a put also shows that the peer has space. A kept node is the exception: it takes edits while it refuses files.
+    on.messages.intercept('stored', (_, from) => {
+      if (!env.placement.isKept(from)) this.resume(from);
+    });
   }
 
   /** Many refusals of writes that were sent together count as one. */
@@ -83,13 +92,14 @@ export class RefusingPeers {
   }
 
   isPaused(peer: NodeId): boolean {
-    const { now, rest } = this.#env;
+    const { now } = this.#env;
+    const { idle } = this.#env.pacing;
     const { pausedAt, refusals = 0, wasAlone } = this.#breakers.get(peer) ?? {};
     if (pausedAt === undefined) return false;
     // A keeper that has slept has forgotten its refusal, and would not announce free space.
-    const wokeAt = rest.asleepUntil(peer);
+    const wokeAt = idle.asleepUntil(peer);
     if (wokeAt > pausedAt && wokeAt <= now) return false;
-    const delay = this.#isKeeper(peer) || rest.defers(peer) ? wakingRetryDelay : retryDelay;
+    const delay = this.#isKeeper(peer) || idle.defers(peer) ? wakingRetryDelay : retryDelay;
     return now < pausedAt + delay(wasAlone ? refusals - 1 : 0);
   }
 

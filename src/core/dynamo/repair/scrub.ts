@@ -10,14 +10,15 @@
  * The invariant: a key is judged only if it has not changed since it was asked for, and has no write under way.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
-import type { Needs } from '../../capabilities/needs.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Entry, Found } from '../../storage.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { IndexedKey } from '../replica/key-index.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { sizeOf, textOf, type VersionMetadata } from '../version/state.ts';
 
-type Env = Needs<'out' | 'random' | 'disk' | 'clocks'>;
+type Env = Needs<'out' | 'random' | 'disk' | 'clocks' | 'timers'>;
 
 /** The most that one slice reads: keys, and bytes of values. One key is always read. */
 const SLICE_KEYS = 8;
@@ -40,6 +41,10 @@ export class Scrub {
     this.#env = env;
     this.#replica = replica;
     this.#values = values;
+  }
+
+  register(on: Handlers): void {
+    on.timers.handle('scrub', (timer) => this.#env.timers.at(this.tick(), timer));
   }
 
   /** Storage was opened: its entries were just read. */

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { limits } from '../../limits.ts';
 import { Outbox } from '../../step/outbox.ts';
 import type { Entry, Found } from '../../storage.ts';
+import { nothingReaped } from '../extensions/forgetting.ts';
 import { metadataOf, type Version } from '../version/state.ts';
 import { EntryLoader } from './entry-loader.ts';
 import { asHint } from './opened.fixture.ts';
@@ -16,7 +17,7 @@ const hint: Entry = { seen: state.seen, live: [metadataOf(version)], hintFor: ['
 
 function halfRead() {
   const out = new Outbox('self');
-  const replica = new Replica(out, limits);
+  const replica = new Replica(out, limits, { reaped: nothingReaped });
   /** Answers the first read that is not answered yet. */
   const answers: ((found: Found) => void)[] = [];
   const answer = (entry: Entry) => answers.shift()?.({ entry, values: [] });

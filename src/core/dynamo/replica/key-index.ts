@@ -1,14 +1,14 @@
 /**
  * The in-memory table of all keys of this node, so that requests and repair need the disk only for values ([STO-3]). It has each key's
  * *entry* (its metadata, without the values), including changes that are still on their way to the disk. It also lists the keys that other
- * parts look for: hints, chunks of files, keys with too many siblings or writers, and keys that the node only *holds* as a local copy.
+ * parts look for: hints, keys with too many siblings or writers, and keys that the node only *holds* as a local copy.
  * The invariant: these lists agree with the entries.
  */
 
-import { allFiles, chunksPrefixOf, isChunk } from '../../file-keys.ts';
 import type { Partition } from '../../ids.ts';
 import type { Limits } from '../../limits.ts';
 import type { Entry } from '../../storage.ts';
+import type { UnownedKeys } from '../extensions/copies.ts';
 import { bucketAt, leafOf, partitionOf, positionOf } from '../ring/position.ts';
 import { HintIndex } from './hint-index.ts';
 
@@ -28,31 +28,24 @@ export class KeyIndex {
   readonly hints = new HintIndex();
   /** The keys whose entries are `heldOnly` ([HOLD-4]). */
   readonly heldOnly = new Set<string>();
-  /** The keys of all chunks. `owedChunks`: those that are not `heldOnly`, which the node must send to a node that stores all files ([BLOB-10]). */
-  readonly chunks = new Set<string>();
-  readonly owedChunks = new Set<string>();
-  /** Whether this node has met a key of any file. */
-  hasFiles = false;
   /** Keys with too many siblings or remembered writers, and how many they have. They raise an alarm ([VER-5], [VER-16]). */
   readonly oversized = { siblings: new Map<string, number>(), writers: new Map<string, number>() };
   readonly #limits: Limits;
   /** Computing a key's place costs a hash, so that is done only when the place is first needed. */
   readonly #slots = new Map<string, { entry: Entry; place: Place | undefined }>();
-  /** The keys of `chunks`, by the prefix of their file. */
-  readonly #chunksByFile = new Map<string, Set<string>>();
+  readonly #unowned: UnownedKeys;
   /** How many keys `size` leaves out. */
   #uncounted = 0;
   partitions = 1;
 
-  constructor(limits: Limits) {
+  constructor(limits: Limits, unowned: UnownedKeys) {
+    this.#unowned = unowned;
     this.#limits = limits;
   }
 
   clear(partitions: number): void {
     const { siblings, writers } = this.oversized;
-    for (const all of [this.#slots, this.hints, this.heldOnly, this.chunks, this.owedChunks, siblings, writers])
-      all.clear();
-    this.#chunksByFile.clear();
+    for (const all of [this.#slots, this.hints, this.heldOnly, this.#unowned, siblings, writers]) all.clear();
     this.#uncounted = 0;
     this.partitions = partitions;
   }
@@ -82,12 +75,6 @@ export class KeyIndex {
     return this.#slots.keys();
   }
 
-  /** The chunks of the file within which the prefix lies, which spares a look at all keys. Undefined for any other prefix. */
-  chunksAt(prefix: string): Iterable<string> | undefined {
-    const file = chunksPrefixOf(prefix);
-    return file === undefined ? undefined : (this.#chunksByFile.get(file) ?? []);
-  }
-
   *keys(): IterableIterator<[string, IndexedKey]> {
     for (const [key, { entry }] of this.#slots) yield [key, { entry, ...this.place(key) }];
   }
@@ -112,29 +99,17 @@ export class KeyIndex {
     if (entry) this.#slots.set(key, { entry, place: slot?.place });
     else this.#slots.delete(key);
     include(this.heldOnly, key, entry?.heldOnly === true);
-    this.hasFiles ||= key.startsWith(allFiles);
-    if (this.hasFiles && isChunk(key)) this.#setChunk(key, entry);
+    this.#unowned.set(key, entry);
     if (before?.hintFor.length || entry?.hintFor.length)
       this.hints.change(key, this.place(key).partition, before, entry);
     count(this.oversized.siblings, key, entry?.live.length ?? 0, this.#limits.siblingsAlarm);
     count(this.oversized.writers, key, entry?.seen.length ?? 0, this.#limits.writersAlarm);
   }
-
-  #setChunk(key: string, entry: Entry | undefined): void {
-    include(this.chunks, key, entry !== undefined);
-    include(this.owedChunks, key, entry !== undefined && !entry.heldOnly);
-    const file = chunksPrefixOf(key);
-    if (file === undefined) return;
-    const ofFile = this.#chunksByFile.get(file) ?? new Set<string>();
-    include(ofFile, key, entry !== undefined);
-    if (ofFile.size > 0) this.#chunksByFile.set(file, ofFile);
-    else this.#chunksByFile.delete(file);
-  }
 }
 
 export const isUncounted = (entry: Entry | undefined): boolean => entry?.live.length === 0 || entry?.heldOnly === true;
 
-function include(keys: Set<string>, key: string, isIn: boolean): void {
+export function include(keys: Set<string>, key: string, isIn: boolean): void {
   if (isIn) keys.add(key);
   else keys.delete(key);
 }

@@ -9,10 +9,12 @@
  * In this file, a *write* is a numbered disk transaction, not a client's put.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
+
 import { assert } from '../../basics/assert.ts';
 import { type Dot, dotName, sameDot } from '../../ids.ts';
 import type { Outbox } from '../../step/outbox.ts';
 import type { Entry } from '../../storage.ts';
+import type { StoredChange } from '../capabilities/events.ts';
 import { textOf, type Version, type VersionMetadata, versionAt } from '../version/state.ts';
 import type { KeyIndex } from './key-index.ts';
 import type { StoredPartitions } from './stored-partitions.ts';
@@ -26,13 +28,6 @@ interface State {
   readonly changed: readonly Dot[];
   /** The values that the write removes from the cache. The disk still has them until the write is complete. */
   readonly replaced?: readonly (readonly [Dot, Uint8Array | undefined])[];
-}
-
-/** The change of one key on disk by a complete write. */
-export interface StoredChange {
-  readonly key: string;
-  readonly before: Entry | undefined;
-  readonly after: Entry | undefined;
 }
 
 export class KeyWrites {

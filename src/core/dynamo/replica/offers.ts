@@ -5,11 +5,14 @@
  * The invariant: the node accepts an offer only with all its values at hand, read from its own replica if need be. So its ack means the same as
  * that of a `store`.
  */
+
 import { compareDots, type NodeId } from '../../ids.ts';
 import type { MessageOf, Told } from '../../message.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Outbox } from '../../step/outbox.ts';
 import { dotsInBoth, type KeyState, merge, onlyVersions, versionAt } from '../version/state.ts';
 import type { Entrance } from './entrance.ts';
+import type { EntryLoader } from './entry-loader.ts';
 import type { ValueReader } from './value-reader.ts';
 import type { WaitingValues } from './waiting-values.ts';
 
@@ -26,6 +29,12 @@ export class Offers {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+  }
+
+  register(on: Handlers, { loader }: { readonly loader: EntryLoader }): void {
+    on.messages.handle('offer', (offer, from) =>
+      loader.whenKnown(offer.key, () => this.receive(from, offer, (store) => on.messages.dispatch(store, from))),
+    );
   }
 
   /** Calls `accept` with the message that the offer stands for, or asks the peer for values. */

@@ -1,36 +1,26 @@
 /**
- * The replica's side of a coordinator's requests (P§4.5): it stores puts, hints and repairs, answers gets, sends large values,
- * and tells the nodes that watch a key of each change.
+ * The replica's side of a coordinator's requests (P§4.5): it stores puts, hints and repairs, answers gets, and sends large values.
  * The invariant: the ack `stored` leaves only when the write, and every earlier one of that key, is committed ([PUT-3]). If the
  * disk refuses the write, `refused` leaves instead ([STO-2]).
  * Scenarios: sim/scenarios/puts.test.ts.
  */
 
-import { digest } from '../../basics/utf8.ts';
-import type { Needs } from '../../capabilities/needs.ts';
 import { compareDots, type NodeId, type Partition, sameDot } from '../../ids.ts';
-import { Leases } from '../../lists/watch/leases.ts';
 import type { MessageOf, Told } from '../../message.ts';
-import { covers, digestOf, newsOf } from '../version/seen.ts';
-import {
-  completes,
-  type KeyState,
-  merge,
-  sizeOf,
-  statePartOf,
-  textOf,
-  type Version,
-  wholeOf,
-} from '../version/state.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import { covers, digestOf } from '../version/seen.ts';
+import { completes, type KeyState, merge, sizeOf, statePartOf, type Version, wholeOf } from '../version/state.ts';
 import type { Entrance } from './entrance.ts';
+import type { EntryLoader } from './entry-loader.ts';
 import { partsOf } from './message-bytes.ts';
 import type { Replica } from './replica.ts';
 import { hasTooManySiblings } from './sibling-limit.ts';
 import type { ValueReader } from './value-reader.ts';
 
-type Env = Needs<'out' | 'slices' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'pacing' | 'storing'>;
+type Env = Needs<'out' | 'placement' | 'reach' | 'inventory' | 'pacing' | 'routes' | 'copies' | 'events'>;
 
-type ReplicaRequest = MessageOf<'store' | 'fetch' | 'load' | 'watch'>;
+type ReplicaRequest = MessageOf<'store' | 'fetch' | 'load'>;
 
 /** Bytes that a hint takes on disk beside its values, roughly. */
 const hintOverhead = 256;
@@ -38,19 +28,9 @@ const hintOverhead = 256;
 /** How many refusals are remembered, so that a duplicate of the message is refused too. A duplicate comes within seconds, if at all. */
 const refusalsKept = 256;
 
-/** Caches the digest of each state. Equal states have equal digests. */
-const names = new WeakMap<KeyState, string>();
-
-export function nameOf(state: KeyState): string {
-  const name = names.get(state) ?? digest(textOf(state));
-  names.set(state, name);
-  return name;
-}
-
 /** Tells whether this node has all data of a partition, which is then *whole* ([GET-6]). repair/hand-off.ts implements it. */
 interface Completeness {
   isWhole(partition: Partition): boolean;
-  hasAllThatIsLeft(partition: Partition): boolean;
 }
 
 export class ReplicaAnswers {
@@ -59,7 +39,6 @@ export class ReplicaAnswers {
   readonly #entrance: Entrance;
   readonly #values: ValueReader;
   readonly #completeness: Completeness;
-  readonly #leases: Leases;
   /** For each disk write under way, the `store` messages whose acks wait for it. */
   readonly #waiting = new Map<number, { readonly to: NodeId; readonly id: number }[]>();
   /** The last puts that were refused for too many siblings. Their clients were told that nothing is stored ([VER-6]). */
@@ -71,7 +50,18 @@ export class ReplicaAnswers {
     this.#entrance = entrance;
     this.#values = values;
     this.#completeness = completeness;
-    this.#leases = new Leases(env);
+  }
+
+  register(on: Handlers, { loader }: { readonly loader: EntryLoader }): void {
+    on.messages.handle(['store', 'fetch', 'load'], (message, from) => {
+      const take = (): void => {
+        this.receive(from, message);
+        if (message.type === 'store' && message.reason === 'sync')
+          this.#env.events.emit('syncReceived', from, message.key);
+      };
+      if (this.#replica.isOpen) take();
+      else loader.whenKnown(message.key, take);
+    });
   }
 
   receive(from: NodeId, message: ReplicaRequest): void {
@@ -82,8 +72,6 @@ export class ReplicaAnswers {
         return this.#fetch(from, message);
       case 'load':
         return this.#load(from, message);
-      case 'watch':
-        return this.#watch(from, message);
       default:
         message satisfies never;
     }
@@ -149,7 +137,7 @@ export class ReplicaAnswers {
   }
 
   /** A disk write has ended. If it has failed, this sends `refused`. If it is complete, the driver sends the `stored` that it has held back. */
-  ended(write: number, complete: boolean): void {
+  writeEnded(write: number, complete: boolean): void {
     const waiting = this.#waiting.get(write) ?? [];
     this.#waiting.delete(write);
     if (complete) return;
@@ -158,7 +146,7 @@ export class ReplicaAnswers {
 
   #fetch(from: NodeId, message: MessageOf<'fetch'>): void {
     const { id, key, brief, knows, writers } = message;
-    this.#tell(key, brief === true, (state) => {
+    this.tell(key, brief === true, (state) => {
       const told = writers
         ? merge(state, { seen: this.#replica.reaped.obsoleteOf(key, writers, state), live: [] })
         : state;
@@ -173,7 +161,7 @@ export class ReplicaAnswers {
       // An incomplete answer does not count towards R. But if no other owner can bring lost values back, what is left is complete.
       const isIncomplete = isBehind || (isLost && this.#isOneOfSeveral(partition));
       const { hintFor = [] } = this.#replica.entryOf(key) ?? {};
-      const isNoOwner = !this.#env.storing.countsInQuorum(key);
+      const isNoOwner = !this.#env.copies.countsInQuorum(key);
       this.#env.out.send(from, {
         type: 'fetched',
         id,
@@ -183,27 +171,27 @@ export class ReplicaAnswers {
         ...((isIncomplete || isNoOwner) && { lost: true }),
         ...(hintFor.length > 0 && { hintFor }),
         ...(!settled &&
-          this.#env.crowd.isOwnVisitor(from) && { holders: this.#env.inventory.nonOwnersWith(partition) }),
+          this.#env.routes.crowd.isOwnVisitor(from) && { holders: this.#env.inventory.nonOwnersWith(partition) }),
       });
     });
   }
 
   /** Calls `tell` with the key's state and its short values, or with undefined if this node may lack something of the key. */
   tellIfComplete(key: string, tell: (told: KeyState<Told> | undefined) => void): void {
-    this.#tell(key, false, (told) => {
+    this.tell(key, false, (told) => {
       const isSettled = this.#completeness.isWhole(this.#replica.place(key).partition);
       tell(isSettled && !this.#replica.lacksRefused(key, isSettled, this.#env.now) ? told : undefined);
     });
   }
 
   /** Calls `tell` with the key's current state, and its values if they are short ([VER-14]). If these are on disk, it does so in a later step. */
-  #tell(key: string, isBrief: boolean, tell: (told: KeyState<Told>) => void): void {
+  tell(key: string, isBrief: boolean, tell: (told: KeyState<Told>) => void): void {
     const state = this.#replica.state(key);
     if (isBrief || sizeOf(state.live) > this.#env.limits.answerBytes)
       return tell({ seen: state.seen, live: state.live });
     this.#values.read(key, state.live, (live) => {
       // Some values were lost, or the key has changed during the read.
-      if (this.#replica.state(key).live !== state.live) this.#tell(key, isBrief, tell);
+      if (this.#replica.state(key).live !== state.live) this.tell(key, isBrief, tell);
       else tell({ seen: this.#replica.state(key).seen, live });
     });
   }
@@ -231,7 +219,7 @@ export class ReplicaAnswers {
     const [some = []] = partsOf(versions, this.#env.limits.partBytes);
     this.#values.read(key, some, (found: readonly Version[]) => {
       const versions = found
-        .filter((version) => !(stores && carried.spare(from, key, version)))
+        .filter((version) => !(stores && carried.omit(from, key, version)))
         .sort((a, b) => compareDots(a.dot, b.dot));
       // If a requested version was replaced, the answer has its replacement, and it names all other versions. That waits for the disk,
       // since the asker may be a watcher, which must see only committed versions ([WATCH-2]).
@@ -250,49 +238,5 @@ export class ReplicaAnswers {
     const { self } = this.#env;
     const { primaries } = this.#env.placement.preference(partition);
     return primaries.includes(self) && primaries.some((node) => node !== self && this.#env.reach.isUsable(node));
-  }
-
-  #watch(from: NodeId, { key, told, lease }: MessageOf<'watch'>): void {
-    this.#leases.grant(key, from, lease);
-    if (lease === 0) return;
-    const isNews = told?.of !== nameOf(this.#replica.state(key)) || (!told.settled && this.#lacksNothing(key));
-    if (isNews) this.#tellWatchers(key, [from], told === undefined);
-  }
-
-  /**
-   * Whether a watcher can take this node's state of the key as complete. That also holds if it is the only owner, and
-   * lacks only values that its own disk has lost.
-   */
-  #lacksNothing(key: string): boolean {
-    const { partition } = this.#replica.place(key);
-    const settled = this.#completeness.isWhole(partition);
-    return this.#completeness.hasAllThatIsLeft(partition) && !this.#replica.lacksRefused(key, settled, this.#env.now);
-  }
-
-  /** Forgets leases that are over. */
-  sweep(): void {
-    this.#env.slices.begin('leases', this.#leases.sweep());
-  }
-
-  /** Tells the watchers of a key that it has changed. */
-  notify(key: string): void {
-    this.#tellWatchers(key, this.#leases.watchersOf(key));
-  }
-
-  /**
-   * Watchers are told only of what is on disk ([WATCH-2]). They get only the latest writers of the key's clock, unless
-   * `tellsAll` says that they have no earlier state ([VER-9]).
-   */
-  #tellWatchers(key: string, watchers: readonly NodeId[], tellsAll = false): void {
-    if (watchers.length === 0) return;
-    // A file's chunk is announced without its value, so that the watcher loads it. A watcher stores only the values
-    // that it loads, and the reader of a file needs the chunk on its disk ([NET-18]).
-    const isBrief = !this.#env.storing.hasOwners(key);
-    this.#tell(key, isBrief, (told) => {
-      const news = tellsAll ? told : { ...told, ...newsOf(told.seen, this.#env.limits.writersTold) };
-      const held = this.#replica.heldOnly.has(key) && { lost: true as const };
-      const message = { type: 'changed', key, ...news, ...held, settled: this.#lacksNothing(key) } as const;
-      for (const to of watchers) this.#env.out.send(to, message, this.#replica.uncommitted(key));
-    });
   }
 }

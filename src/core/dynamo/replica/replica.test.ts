@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
+import { ReapedSet } from '../../forgetting/reaped-set.ts';
 import type { Dot } from '../../ids.ts';
-import { limits } from '../../limits.ts';
+import { type Limits, limits } from '../../limits.ts';
 import { Outbox } from '../../step/outbox.ts';
 import type { Entry, WriteBatch } from '../../storage.ts';
 import { covers, seenOf } from '../version/seen.ts';
@@ -23,6 +24,7 @@ const versions = (...all: Version[]): KeyState<Version> => ({
 
 let out: Outbox;
 let replica: Replica;
+const replicaWith = (its: Limits) => new Replica(out, its, { reaped: new ReapedSet(out, its) });
 const dots = (key = 'cart') => replica.state(key).live.map(({ dot }) => dot.join(':'));
 const batch = (): WriteBatch | undefined => out.take(0).writes;
 const store = (state: KeyState<Version>, hintFor: string[] = []) => {
@@ -40,7 +42,7 @@ const put = (isBlind = false) => {
 beforeEach(() => {
   seq = 0;
   out = new Outbox('self');
-  replica = new Replica(out, limits);
+  replica = replicaWith(limits);
   open(replica, opened());
 });
 
@@ -169,7 +171,7 @@ test('[STO-2] a value that comes back while its key is being dropped is written 
 });
 
 test('[STO-3] a value that was read stays in memory while a write that stores it again is under way', () => {
-  replica = new Replica(out, { ...limits, cacheBytes: 0 });
+  replica = replicaWith({ ...limits, cacheBytes: 0 });
   open(replica, opened());
   const elder = version('a', 1);
   replica.ended(store(versions(elder)), true, 0);
@@ -251,7 +253,7 @@ describe('a replaced or deleted write', () => {
   });
 
   test('[VER-5] is forgotten if corrected dates put too many writers after it', () => {
-    const few = new Replica(out, { ...limits, writersMax: 2 });
+    const few = replicaWith({ ...limits, writersMax: 2 });
     open(few, opened());
     for (const [writer, at] of [
       ['a', 10],
@@ -265,7 +267,7 @@ describe('a replaced or deleted write', () => {
   });
 
   test('[VER-5] is remembered for the last writers, if there are too many', () => {
-    const few = new Replica(out, { ...limits, writersMax: 3 });
+    const few = replicaWith({ ...limits, writersMax: 3 });
     open(few, opened());
     for (let at = 0; at < 10; at++) few.merge('cart', deleted(`w${at}`, at * 100), asCopy);
     expect(few.state('cart').seen.map(([actor]) => actor)).toEqual(['w7', 'w8', 'w9']);
@@ -305,7 +307,7 @@ test('[VER-8] of two writes under one dot, all nodes keep the same one', () => {
     [older, newer],
     [newer, older],
   ].map((order) => {
-    const one = new Replica(out, limits);
+    const one = replicaWith(limits);
     open(one, opened());
     for (const each of order) one.merge('cart', versions(each), asCopy);
     const [kept] = one.state('cart').live;

@@ -6,13 +6,14 @@
  * Forgotten writes leave fingerprints in the *reaped set* (reaped-set.ts). A "write" that is a number is a disk transaction, not a client's put.
  */
 
-import { ChangeLog } from '../../devices/kept/change-log.ts';
-import { ReapedSet } from '../../forgetting/reaped-set.ts';
 import { type Dot, dotName, type NodeId, type Partition, sameDot } from '../../ids.ts';
 import type { Limits } from '../../limits.ts';
 import type { Outbox } from '../../step/outbox.ts';
 import type { SlicedWork } from '../../step/slices.ts';
 import type { Entry, OpenedEntry } from '../../storage.ts';
+import type { StoredChange } from '../capabilities/events.ts';
+import { noUnownedKeys, type UnownedKeys } from '../extensions/copies.ts';
+import type { Reaped } from '../extensions/forgetting.ts';
 import { without } from '../version/seen.ts';
 import {
   compacted,
@@ -28,7 +29,6 @@ import { type IndexedKey, KeyIndex, type Place } from './key-index.ts';
 import { KeyWrites } from './key-writes.ts';
 import { Losses } from './losses.ts';
 import { Refusals, refusalMs } from './refusals.ts';
-import type { ReplicaSummary } from './replica-summary.ts';
 import { noJump, Retention } from './retention.ts';
 import { hasRole, type KeptFor, onlyHeld, roleAfter } from './role.ts';
 import { StoredPartitions } from './stored-partitions.ts';
@@ -59,15 +59,29 @@ function serialAfter(before: Entry | undefined, { live }: KeyState): number | un
   return staysDeleted || keepsVersion ? before.serial : undefined;
 }
 
-export class Replica {
+/** Saved Merkle roots and a count of keys, from which a node answers until its entries are loaded ([WAKE-1]). */
+export interface Summary {
+  readonly roots: readonly string[];
+  readonly size: number;
+  /** The partitions of the keys that requests have needed since the opening. */
+  readonly used: Set<Partition>;
+  stored(partition: Partition, change: StoredChange): void;
+}
+
+interface ReplicaExtensions<R> {
+  readonly reaped: R;
+  /** How long the room has run, in seconds. */
+  readonly second?: () => number;
+  readonly unowned?: UnownedKeys;
+}
+
+export class Replica<R extends Reaped = Reaped> {
   readonly index: KeyIndex;
   readonly writes: KeyWrites;
   readonly partitions: StoredPartitions;
   readonly retention: Retention;
-  /** The keys that have changed last. Only a keeper fills this log. */
-  readonly log = new ChangeLog();
   readonly losses = new Losses();
-  readonly reaped: ReapedSet;
+  readonly reaped: R;
   /** Whether the disk has refused the last write. */
   isRefusing = false;
   /** The last write that the disk has taken. */
@@ -82,17 +96,19 @@ export class Replica {
   readonly #settled = new Set<string>();
   /** Counts the openings of the storage. */
   epoch = 0;
-  /** The saved Merkle roots and key count from which the keeper answers until all its entries are loaded: see waking.ts. */
-  summary: ReplicaSummary | undefined;
+  summary: Summary | undefined;
 
-  /** `second`: how long the room has run, in seconds. */
-  constructor(out: Outbox, limits: Limits, second: () => number = () => 0) {
+  constructor(
+    out: Outbox,
+    limits: Limits,
+    { reaped, second = () => 0, unowned = noUnownedKeys }: ReplicaExtensions<R>,
+  ) {
     this.#out = out;
     this.#second = () => Math.floor(second());
-    this.index = new KeyIndex(limits);
-    this.partitions = new StoredPartitions(this.index);
+    this.index = new KeyIndex(limits, unowned);
+    this.partitions = new StoredPartitions(this.index, unowned);
     this.writes = new KeyWrites(out, this.index, this.partitions, limits.cacheBytes);
-    this.reaped = new ReapedSet(out, limits);
+    this.reaped = reaped;
     this.retention = new Retention(this.reaped, limits.writersMax);
   }
 

@@ -22,7 +22,7 @@
  * The invariant: an entry forgets a write no earlier than the *reaped set* stores its fingerprint (reaped-set.ts, [REAP-1]).
  */
 
-import type { ReapedSet } from '../../forgetting/reaped-set.ts';
+import type { Reaped } from '../extensions/forgetting.ts';
 import { covers, includes, latestDate, type Seen, type Sighting, UNDATED, withDate } from '../version/seen.ts';
 import { type KeyState, versionAt } from '../version/state.ts';
 import { remembered } from '../version/writer-limit.ts';
@@ -40,14 +40,14 @@ export class Retention {
   oldest = Number.NEGATIVE_INFINITY;
   /** How many writers an entry keeps ([VER-5]). */
   readonly writersMax: number;
-  readonly #reaped: ReapedSet;
+  readonly #reaped: Reaped;
   /**
    * The sightings merged since the node's start or its last long stall. If the room's time then jumps by the length of that
    * absence, these get the present date: they came after the absence, and must not expire earlier because of it ([DEL-2]).
    */
   #heard = new WeakSet<Sighting>();
 
-  constructor(reaped: ReapedSet, writersMax: number) {
+  constructor(reaped: Reaped, writersMax: number) {
     this.#reaped = reaped;
     this.writersMax = writersMax;
   }

@@ -6,9 +6,9 @@
  * enters its tree when its write is complete, and leaves it when its removal begins ([XFER-1]).
  */
 
-import { isChunk } from '../../file-keys.ts';
 import type { Partition } from '../../ids.ts';
 import type { Entry } from '../../storage.ts';
+import type { UnownedKeys } from '../extensions/copies.ts';
 import { textOf } from '../version/state.ts';
 import type { KeyIndex } from './key-index.ts';
 import { MerkleForest } from './merkle.ts';
@@ -16,12 +16,13 @@ import { MerkleForest } from './merkle.ts';
 const isInTree = ({ hintFor, heldOnly }: Entry): boolean => hintFor.length === 0 && !heldOnly;
 
 /** The text by which a tree has this entry; undefined if it is in no tree. */
-export const textInTree = (key: string, entry: Entry | undefined): string | undefined =>
-  entry && isInTree(entry) && !isChunk(key) ? textOf(entry) : undefined;
+export const textInTree = (entry: Entry | undefined): string | undefined =>
+  entry && isInTree(entry) ? textOf(entry) : undefined;
 
 export class StoredPartitions {
   readonly forest = new MerkleForest();
   readonly #index: Pick<KeyIndex, 'place'>;
+  readonly #unowned: UnownedKeys;
   /** Counts the changes of each partition: if the count is the same, so is the partition. */
   readonly #revisions = new Map<Partition, number>();
   /** The last write of each partition that was not strict. */
@@ -30,7 +31,8 @@ export class StoredPartitions {
   readonly #strict = new Set<number>();
   #durableUpTo = 0;
 
-  constructor(index: Pick<KeyIndex, 'place'>) {
+  constructor(index: Pick<KeyIndex, 'place'>, unowned: UnownedKeys) {
+    this.#unowned = unowned;
     this.#index = index;
   }
 
@@ -50,9 +52,9 @@ export class StoredPartitions {
 
   /** Without an entry, the key leaves its tree. */
   setInTree(key: string, entry: Entry | undefined): void {
-    if (isChunk(key)) return;
+    if (this.#unowned.includes(key)) return;
     const { partition, leaf } = this.#index.place(key);
-    this.forest.set(partition, leaf, key, textInTree(key, entry));
+    this.forest.set(partition, leaf, key, textInTree(entry));
   }
 
   /** The key has changed on disk. */

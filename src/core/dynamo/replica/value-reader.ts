@@ -4,8 +4,9 @@
  * The invariant: a value counts as lost only if storage lacks it while its version is live, and no write under way may bring it.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
-import type { Needs } from '../../capabilities/needs.ts';
+
 import { type Dot, dotName } from '../../ids.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Version, VersionMetadata } from '../version/state.ts';
 import type { EntryLoader } from './entry-loader.ts';
 import type { Replica } from './replica.ts';

@@ -205,3 +205,14 @@ function walkClockwise(ring: Ring, partition: Partition, primariesOnly: boolean)
   for (const node of ring.members.keys()) if (!isDone() && !stops.has(node)) meet(node);
   return steps;
 }
+
+/** A node that a request asks. */
+export interface Target {
+  readonly node: NodeId;
+  /** Whether the node is one of the key's N owners. */
+  readonly primary: boolean;
+  /** The absent owners that this node stands in for. */
+  readonly hintFor: readonly NodeId[];
+  /** An old owner of a partition that moves ([GET-9]): it is asked in addition to the N, and no node stands in for it. */
+  readonly isFormer?: true;
+}

@@ -15,14 +15,15 @@
 import type { Bulk } from '../../batching/bulk.ts';
 import type { Needs } from '../../capabilities/needs.ts';
 import type { PutRequest } from '../../client-requests.ts';
-import type { NamedPut, Pace, Puts } from '../../dynamo/coordinator/put.ts';
-import type { Receipts } from '../../dynamo/coordinator/receipts.ts';
+import type { NamedPut, Puts } from '../../dynamo/coordinator/put.ts';
+import type { PutSender, Receipts } from '../../dynamo/coordinator/receipts.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import { hasTooManySiblings } from '../../dynamo/replica/sibling-limit.ts';
 import { contextOf, type KeyState, merge, sizeOf, type Version } from '../../dynamo/version/state.ts';
 import { withLastWriters } from '../../dynamo/version/writer-limit.ts';
 import type { PutOutcome } from '../../message.ts';
-import { SHORT_BYTES } from '../../pacing/link-progress.ts';
+import { SHORT_BYTES } from '../../message-contents.ts';
+import type { Asking, Handlers } from '../../step/handlers.ts';
 import type { Importing } from './importing.ts';
 
 /** When a key's pending puts reach either limit, further ones wait and are merged. A slow connection could not carry them all ([PUT-19]). */
@@ -32,13 +33,14 @@ interface Parts {
   readonly env: Needs<'out' | 'holds' | 'storing'>;
   readonly replica: Pick<Replica, 'state'>;
   readonly holds: { store(key: string, write: KeyState<Version>, ended: (isStored: boolean) => void): void };
-  /** `puts` and `bulk` report each outcome to `ended`. */
   readonly puts: Pick<Puts, 'begin' | 'request'>;
   readonly bulk: Pick<Bulk, 'gather'>;
   readonly receipts: Receipts;
   readonly importing: Importing;
   isHidden(): boolean;
 }
+
+type Pace = Pick<Asking, 'mayWait' | 'isBulk'>;
 
 interface HeldPut {
   readonly client: number;
@@ -70,12 +72,21 @@ function hasRoom({ underWay }: OpenKey): boolean {
   return underWay.size < WINDOW.puts && bytes < WINDOW.bytes;
 }
 
-export class HeldPuts {
+export class HeldPuts implements PutSender {
   readonly #parts: Parts;
   readonly #keys = new Map<string, OpenKey>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
+  }
+
+  register(on: Handlers): void {
+    on.requests.intercept('put', (request, asking) => {
+      if (!this.#takes(asking.id, request)) return false;
+      this.request(asking.id, request, asking);
+      return true;
+    });
+    on.requests.handle('save', ({ client, put }, { id }) => this.save(id, client, put));
   }
 
   isWriting(key: string): boolean {
@@ -88,11 +99,16 @@ export class HeldPuts {
     return open !== undefined && (open.waiting.size > 0 || open.gathered !== undefined);
   }
 
-  /** Each put of a client begins here. If this node does not hold the key, the put is only sent to the owners. */
+  /** Whether the put is this part's business. Any other put goes straight to the coordinator. */
+  #takes(client: number, request: PutRequest): boolean {
+    return (
+      request.isLocal === true || this.#isHeld(request) || this.#keys.get(request.key)?.waiting.has(client) === true
+    );
+  }
+
   request(client: number, request: PutRequest, pace: Pace): void {
     if (request.isLocal) return this.#putLocally(client, request);
     const saved = this.#keys.get(request.key)?.waiting.get(client);
-    if (saved === undefined && !this.#isHeld(request)) return this.#sendToOwners(client, request, pace);
     if (saved === undefined) this.#noteForImport(request.key, pace.isBulk === true);
     const put = saved ?? this.#commit(client, request);
     const open = this.#open(request.key);
@@ -183,6 +199,7 @@ export class HeldPuts {
     const { client, request } = group.last;
     open.gathered = undefined;
     open.underWay.set(client, group);
+    this.#parts.receipts.redirect(client, this);
     if (group.earlier.length > 0) this.#parts.env.out.mark('puts-gathered');
     this.#sendToOwners(client, { ...request, write: group.write }, pace);
   }

@@ -3,10 +3,12 @@
  * list also opens offline. It reads the keys page by page, then each committed change, and adds the client's own writes.
  * The invariant: the view ends its loading only when it has shown all that the hold has stored by then.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import { covers } from '../../dynamo/version/seen.ts';
 import { type KeyState, partOf, type Version } from '../../dynamo/version/state.ts';
+import type { ReapedSet } from '../../forgetting/reaped-set.ts';
 import type { Told } from '../../message.ts';
 import type { PrefixStatus } from '../../messages/prefix-messages.ts';
 import type { Feed } from '../prefix/feed.ts';
@@ -33,7 +35,7 @@ export class HeldView implements PrefixView {
   readonly shown: ShownKeys;
   readonly listener: ViewListener;
   readonly #env: Needs<'clocks'>;
-  readonly #replica: Replica;
+  readonly #replica: Replica<ReapedSet>;
   readonly #hold: ViewedHold;
   /** The keys that have changed since `takeChanged`. */
   readonly #changed = new Set<string>();
@@ -46,7 +48,7 @@ export class HeldView implements PrefixView {
   #written: number;
   #status: ViewStatus = 'reading';
 
-  constructor(env: Needs<'clocks'>, replica: Replica, hold: ViewedHold, listener: ViewListener) {
+  constructor(env: Needs<'clocks'>, replica: Replica<ReapedSet>, hold: ViewedHold, listener: ViewListener) {
     this.#env = env;
     this.#replica = replica;
     this.#hold = hold;

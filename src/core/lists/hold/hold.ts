@@ -19,6 +19,7 @@ import type { EntryLoader } from '../../dynamo/replica/entry-loader.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import type { Watched } from '../../dynamo/version/origin.ts';
 import { completes, type Delta, dotsInBoth, type KeyState, lacks, partOf } from '../../dynamo/version/state.ts';
+import type { ReapedSet } from '../../forgetting/reaped-set.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Told } from '../../message.ts';
 import type { SlicedWork } from '../../step/slices.ts';
@@ -35,7 +36,7 @@ import type { Refills } from './refills.ts';
 
 export interface HoldParts {
   readonly env: Needs<'out' | 'slices' | 'clocks' | 'placement' | 'reach' | 'crowd' | 'holds' | 'storing'>;
-  readonly replica: Replica;
+  readonly replica: Replica<ReapedSet>;
   readonly loader: Pick<EntryLoader, 'hasAllOf'>;
   readonly feeds: Pick<ReplicaFeeds, 'open' | 'update'>;
   readonly watches: PrefixWatches;

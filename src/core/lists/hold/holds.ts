@@ -13,8 +13,10 @@ import { PrefixSet } from '../../basics/prefix-set.ts';
 import { retryDelay, wakingRetryDelay } from '../../basics/retry-policy.ts';
 import type { Needs } from '../../capabilities/needs.ts';
 import type { HoldRequest } from '../../client-requests.ts';
+import type { Opening } from '../../dynamo/capabilities/events.ts';
 import type { EntryLoader } from '../../dynamo/replica/entry-loader.ts';
 import { type KeyState, lacks, nothing, type Version } from '../../dynamo/version/state.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { SlicedWork } from '../../step/slices.ts';
 import type { Alive, StoredEntries } from '../../storage.ts';
 import type { PrefixView, ViewListener } from '../prefix/prefix-clients.ts';
@@ -72,6 +74,11 @@ export class Holds {
     this.#lasting = new LastingPrefixes(parts.env.limits);
   }
 
+  register(on: Handlers): void {
+    on.requests.handle('hold', (request, { id }) => this.hold(id, request));
+    on.requests.handle('release', ({ prefix }, { id }) => this.release(id, prefix));
+  }
+
   /** The number of held prefixes that have a watch. */
   get count(): number {
     return this.#holds.size;
@@ -122,8 +129,8 @@ export class Holds {
    * ([HOLD-10]).
    */
   get isHandedOver(): boolean {
-    const { heldOnly, isRefusing, index } = this.#parts.replica;
-    if (index.owedChunks.size > 0 && !isRefusing) return false;
+    const { heldOnly, isRefusing } = this.#parts.replica;
+    if (this.#parts.env.storing.chunks.owed.size > 0 && !isRefusing) return false;
     return this.#releasesAll ? heldOnly.size === 0 || isRefusing : !this.isCatchingUp;
   }
 
@@ -149,14 +156,18 @@ export class Holds {
     return this.#lasting.toStore();
   }
 
-  /** Storage was opened for the first time, with this note. */
-  opened(note: Alive | undefined): void {
+  loading({ isFirst, alive }: Opening): void {
+    if (isFirst) this.#opened(alive);
+    else this.#reopened(alive);
+  }
+
+  #opened(note: Alive | undefined): void {
     this.#lasting.opened(note);
     this.#arrange();
   }
 
   /** Storage was opened again, and may lack anything. Without a note, it is a new one. */
-  reopened(note: Alive | undefined): void {
+  #reopened(note: Alive | undefined): void {
     if (note === undefined) this.#lasting.loseCopies();
     for (const hold of this.#holds.values()) hold.reopened();
     for (const wait of this.#waits) this.#endWait(wait, false);
@@ -164,7 +175,7 @@ export class Holds {
   }
 
   /** These entries have come from the disk, and may be the last of a prefix. */
-  loaded(entries: StoredEntries): void {
+  entriesLoaded(entries: StoredEntries): void {
     for (const hold of this.#holds.values()) hold.loaded(entries);
   }
 

@@ -13,6 +13,7 @@ import { primariesOf } from '../../dynamo/ring/preference.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Listed, MessageOf } from '../../message.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import { OwnRuns } from './listed-runs.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'reach' | 'inventory' | 'crowd' | 'holds'>;
@@ -42,6 +43,16 @@ export class Listings implements CallOwner {
   constructor(env: Env, loader: Pick<EntryLoader, 'progress'>) {
     this.#env = env;
     this.#loader = loader;
+  }
+
+  register(on: Handlers): void {
+    on.requests.handle('keys', (request, { id }) => this.request(id, request));
+    on.messages.intercept('listed', (message, from) => {
+      if (this.#env.calls.purpose(message.id) !== 'list') return false;
+      this.receive(from, message);
+      return true;
+    });
+    on.callers.set('list', this);
   }
 
   request(client: number, { prefix, after }: Extract<ClientRequest, { kind: 'keys' }>): void {

@@ -10,6 +10,7 @@ import type { KnownKey, PrefixRefusal, WatchPrefixRequest } from '../../client-r
 import type { KeyState, Version } from '../../dynamo/version/state.ts';
 import type { ReapedSet } from '../../forgetting/reaped-set.ts';
 import type { PrefixStatus } from '../../messages/prefix-messages.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { PrefixWatches } from './prefix-watches.ts';
 import { areOverLimits, type ShownKeys } from './shown-keys.ts';
 import { WatchedKeys } from './watched-keys.ts';
@@ -65,6 +66,12 @@ export class PrefixClients {
     this.#reaped = reaped;
     this.#watches = watches;
     this.#heldView = heldView;
+  }
+
+  register(on: Handlers): void {
+    on.requests.handle('watch-prefix', (request, { id }) => this.watch(id, request));
+    // The id may also be that of a key's watch, so the request goes on.
+    on.requests.intercept('unwatch', ({ watch }) => this.unwatch(watch));
   }
 
   watch(id: number, { prefix, known, hold, within }: WatchPrefixRequest): void {

@@ -4,7 +4,7 @@
  * The invariant: they equal the checksums that `Buckets` would compute from all committed entries.
  */
 
-import type { StoredChange } from '../../dynamo/replica/key-writes.ts';
+import type { StoredChange } from '../../dynamo/capabilities/events.ts';
 import type { BucketRange } from '../../messages/prefix-messages.ts';
 import type { PrefixSums } from '../../notes/keeper-note.ts';
 import { add, changeOfHashes } from './buckets.ts';

@@ -3,9 +3,11 @@
  * visitors. It routes each message to its watch, passes the time on, and tells other parts whether any watch is still catching up.
  * The invariant: after each piece of work of a watch, the part that has added the watch is told.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
 import type { NodeId } from '../../ids.ts';
 import type { MessageOf } from '../../message.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import { PrefixWatch, type WatchOptions } from './prefix-watch.ts';
 import type { Source } from './source.ts';
 
@@ -28,6 +30,13 @@ export class PrefixWatches {
 
   constructor(env: Env) {
     this.#env = env;
+  }
+
+  register(on: Handlers): void {
+    on.messages.handle(['prefix-changed', 'prefix-fetched', 'prefix-refused'], (message, from) =>
+      this.receive(from, message),
+    );
+    on.timers.handle('prefix', () => this.resume());
   }
 
   /** The watch begins with its first `update`. */

@@ -4,6 +4,7 @@
  */
 
 import type { Replica } from '../../dynamo/replica/replica.ts';
+import type { ReapedSet } from '../../forgetting/reaped-set.ts';
 import { type Dot, dotName } from '../../ids.ts';
 import type { Limits } from '../../limits.ts';
 import type { MessageOf, Told } from '../../message.ts';
@@ -17,7 +18,7 @@ type QueryAnswer = Pick<MessageOf<'prefix-fetched'>, 'checksums' | 'states' | 'n
 interface Source {
   readonly feed: Feed;
   readonly limits: Limits;
-  readonly replica: Pick<Replica, 'reaped'>;
+  readonly replica: Pick<Replica<ReapedSet>, 'reaped'>;
   readonly naming: Naming;
   /** The room's time, in seconds. */
   readonly second: number;

@@ -6,8 +6,8 @@
  */
 
 import type { Needs } from '../../capabilities/needs.ts';
+import type { StoredChange } from '../../dynamo/capabilities/events.ts';
 import type { EntryLoader } from '../../dynamo/replica/entry-loader.ts';
-import type { StoredChange } from '../../dynamo/replica/key-writes.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
 import type { ValueReader } from '../../dynamo/replica/value-reader.ts';
 import { partitionsOf } from '../../dynamo/ring/preference.ts';
@@ -26,7 +26,7 @@ import { PrefixSummary, sumsOf } from './prefix-summary.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
 import { hasValue } from './sink.ts';
 
-type Env = Needs<'slices' | 'holds' | 'storing'>;
+type Env = Needs<'slices' | 'holds' | 'storing' | 'keptNodes'>;
 
 /** Long work is cut into slices of a number of keys. Indexing a key, and skipping a key of another prefix, count as these fractions of one. */
 const INDEXED_COST = 1 / 4;
@@ -93,7 +93,7 @@ export class ReplicaFeeds implements Feeds {
     const sums = this.#sums;
     const unread: UnreadKeys = {
       checksums: (ranges) => sums.get(prefix)?.checksums(ranges),
-      logged: () => this.#replica.log.keys.filter((key) => key.startsWith(prefix)),
+      logged: () => this.#env.keptNodes.recentKeys().filter((key) => key.startsWith(prefix)),
       load: (keys, then) => this.#loader.whenEachKnown(keys, then),
       loadAll: () => this.#loader.loadAll(),
     };

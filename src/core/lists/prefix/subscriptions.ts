@@ -7,15 +7,17 @@
  * The invariant: while a subscription keeps its `since`, each changed key is sent until the subscriber has confirmed it.
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
+import type { ReapedSet } from '../../forgetting/reaped-set.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Message, MessageOf } from '../../message.ts';
+import { SHORT_BYTES, statesIn } from '../../message-contents.ts';
 import type { SourceSummary } from '../../messages/prefix-messages.ts';
 import type { SavedSubscription } from '../../notes/keeper-note.ts';
-import { statesIn } from '../../pacing/contents.ts';
-import { SHORT_BYTES } from '../../pacing/link-progress.ts';
 import type { Uplink } from '../../pacing/uplink.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Feed, Feeds, UnreadKeys } from './feed.ts';
 import { addDifferences, missedKeys } from './first-page.ts';
 import { KnownStates } from './known-states.ts';
@@ -108,7 +110,7 @@ const isReadyFor = ({ topic: { feed }, checksums }: Subscriber): boolean => feed
 
 export class Subscriptions {
   readonly #env: Env;
-  readonly #replica: Pick<Replica, 'reaped'>;
+  readonly #replica: Pick<Replica<ReapedSet>, 'reaped'>;
   readonly #feeds: { readonly own: Feeds; readonly shared: Feeds };
   readonly #uplink: Uplink;
   readonly #import: Import;
@@ -118,7 +120,7 @@ export class Subscriptions {
 
   constructor(
     env: Env,
-    replica: Pick<Replica, 'reaped'>,
+    replica: Pick<Replica<ReapedSet>, 'reaped'>,
     feeds: { own: Feeds; shared: Feeds },
     uplink: Uplink,
     ownImport: Import,
@@ -128,6 +130,12 @@ export class Subscriptions {
     this.#env = env;
     this.#replica = replica;
     this.#feeds = feeds;
+  }
+
+  register(on: Handlers): void {
+    on.messages.handle(['prefix-watch', 'prefix-confirm', 'prefix-fetch'], (message, from) =>
+      this.receive(from, message),
+    );
   }
 
   toStore(): SavedSubscription[] {
@@ -266,7 +274,7 @@ export class Subscriptions {
   }
 
   /** The link to a peer has closed. */
-  lost(node: NodeId): void {
+  peerDown(node: NodeId): void {
     for (const subscriber of this.#subscribers.get(node)?.values() ?? []) this.#end(subscriber);
   }
 
@@ -457,7 +465,7 @@ export class Subscriptions {
     const freeUplink = mayWait ? this.#uplink.begin(node) : undefined;
     let hasSpared = false;
     const spares: Naming['spares'] = (key, version) => {
-      const isSpared = holds && carried.spare(node, key, version);
+      const isSpared = holds && carried.omit(node, key, version);
       hasSpared ||= isSpared;
       return isSpared;
     };

@@ -6,12 +6,11 @@
 
 import type { Needs } from '../../capabilities/needs.ts';
 import type { GetOutcome } from '../../client-requests.ts';
-import { keptReadersOf } from '../../devices/kept/kept-answers.ts';
 import { countsTowardsR, type Finding } from '../../dynamo/coordinator/answers.ts';
 import { readersOf } from '../../dynamo/coordinator/fanout.ts';
 import type { NodeId } from '../../ids.ts';
 
-type Env = Needs<'placement' | 'reach' | 'silence' | 'inventory' | 'holds' | 'group'>;
+type Env = Needs<'placement' | 'reach' | 'silence' | 'inventory' | 'group' | 'keptNodes' | 'copies'>;
 
 /** The nodes from which a watch hears. */
 export interface WatchSources {
@@ -25,7 +24,7 @@ export interface WatchSources {
 
 /** Returns `met` if a get with these answers would meet its quorum. */
 export function quorumOf(env: Env, key: string, sources: WatchSources): GetOutcome['quorum'] {
-  if (keptReadersOf(env).some((node) => sources.leases.includes(node) && !sources.told.has(node))) return 'under';
+  if (env.keptNodes.readers().some((node) => sources.leases.includes(node) && !sources.told.has(node))) return 'under';
   const isMiss = [...sources.told.values()].every(({ seen }) => seen.length === 0);
   if (hasKeptAnswer(env, key, sources) && !(isMiss && env.reach.mayBeApart)) return 'met';
   if (isMiss) return haveAllAgreed(env, key, sources) ? 'met' : 'under';

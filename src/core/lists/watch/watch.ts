@@ -19,14 +19,26 @@ import { Answers, type Finding } from '../../dynamo/coordinator/answers.ts';
 import { readersOf } from '../../dynamo/coordinator/fanout.ts';
 import type { Loads } from '../../dynamo/coordinator/loads.ts';
 import type { Replica } from '../../dynamo/replica/replica.ts';
-import { nameOf } from '../../dynamo/replica/replica-answers.ts';
 import { contextOf, type KeyState, nothing, sizeOf, type Version, wholeOf } from '../../dynamo/version/state.ts';
 import { dotName, type NodeId } from '../../ids.ts';
 import type { MessageOf, Told } from '../../message.ts';
+import type { Handlers } from '../../step/handlers.ts';
+import { nameOf } from './watch-answers.ts';
 import { haveAllAgreed, quorumOf } from './watch-quorum.ts';
 
 type Env = Needs<
-  'out' | 'timers' | 'placement' | 'reach' | 'silence' | 'inventory' | 'crowd' | 'rest' | 'holds' | 'group'
+  | 'out'
+  | 'timers'
+  | 'placement'
+  | 'reach'
+  | 'silence'
+  | 'inventory'
+  | 'crowd'
+  | 'rest'
+  | 'holds'
+  | 'group'
+  | 'keptNodes'
+  | 'copies'
 >;
 
 /** In ms. A replica may stay incomplete for ever, as a full keeper does. After this long, asking it again is routine, so that its room can sleep ([RETRY-5]). */
@@ -85,6 +97,13 @@ export class Watches {
     this.#env = env;
     this.#loads = loads;
     this.#replica = replica;
+  }
+
+  register(on: Handlers): void {
+    on.requests.handle('watch', ({ key }, { id }) => this.watch(id, key));
+    on.requests.handle('unwatch', ({ watch }) => this.unwatch(watch));
+    on.messages.handle('changed', (message, from) => this.receive(from, message));
+    on.timers.handle('lease', () => this.tick());
   }
 
   watch(client: number, key: string): void {

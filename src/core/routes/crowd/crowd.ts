@@ -95,7 +95,7 @@ export class Crowd {
     if (wasGateway || (this.gatewayReports.size === 0 && !isEarly)) this.#isLarge = false;
   }
 
-  lost(peer: NodeId): void {
+  peerDown(peer: NodeId): void {
     this.gatewayReports.delete(peer);
     this.#loadOf.delete(peer);
     this.visitorReports.delete(peer);

@@ -8,7 +8,6 @@
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
 import type { Needs } from '../../capabilities/needs.ts';
-import type { OutVoting } from '../../devices/absence/out-voting.ts';
 import type { Detector } from '../../dynamo/membership/detector.ts';
 import type { Membership } from '../../dynamo/membership/membership.ts';
 import type { NodeId } from '../../ids.ts';
@@ -33,12 +32,16 @@ const WAIT = {
   silent: 30,
 };
 
+interface Goodbyes {
+  hasSaidGoodbye(node: NodeId): boolean;
+}
+
 export class GatewayRole {
   readonly #env: Env;
   readonly #crowd: Crowd;
   readonly #membership: Membership;
   readonly #detector: Detector;
-  readonly #outVoting: OutVoting;
+  readonly #outVoting: Goodbyes;
   #loads: readonly GatewayLoad[] = [];
   /** The facts that visitors have to confirm, as one text: the ring, whether this page is hidden, and the reachable members. */
   #news = '';
@@ -62,7 +65,7 @@ export class GatewayRole {
   /** Since when members are missing, in the ring of that hash. */
   #missing: { readonly since: number; readonly hash: string } | undefined;
 
-  constructor(env: Env, crowd: Crowd, membership: Membership, detector: Detector, outVoting: OutVoting) {
+  constructor(env: Env, crowd: Crowd, membership: Membership, detector: Detector, outVoting: Goodbyes) {
     this.#env = env;
     this.#crowd = crowd;
     this.#membership = membership;

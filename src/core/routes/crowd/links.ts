@@ -6,10 +6,9 @@
  */
 
 import type { Needs } from '../../capabilities/needs.ts';
-import type { Lifecycle } from '../../dynamo/membership/lifecycle.ts';
 import type { Membership } from '../../dynamo/membership/membership.ts';
 import type { NodeId } from '../../ids.ts';
-import type { MessageOf } from '../../message.ts';
+import type { VisitorStatus, MessageOf } from '../../message.ts';
 import type { LinkPlan } from '../../ready.ts';
 import type { Crowd } from './crowd.ts';
 import type { GatewayRole } from './gateway-role.ts';
@@ -20,7 +19,7 @@ interface Roles {
   readonly gateways: Gateways;
   readonly gatewayRole: GatewayRole;
   readonly membership: Membership;
-  readonly lifecycle: Lifecycle;
+  readonly lifecycle: { readonly isVisiting: boolean; readonly joins: VisitorStatus['joins'] };
   readonly relayedLinks: { working(): NodeId[] };
   readonly groupLinks: { plan(usual: LinkPlan): LinkPlan };
 }

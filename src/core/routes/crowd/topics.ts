@@ -15,6 +15,7 @@ import { metadataOf, sizeOf, statePartOf, versionAt } from '../../dynamo/version
 import { type NodeId, sameDot } from '../../ids.ts';
 import type { WatchedState, Watches } from '../../lists/watch/watch.ts';
 import type { Message, MessageOf } from '../../message.ts';
+import type { Handlers } from '../../step/handlers.ts';
 
 interface Topic {
   /** The last state, and its number; 0 before the first. */
@@ -44,6 +45,10 @@ export class Topics {
     this.#env = env;
     this.#watches = watches;
     this.#replica = replica;
+  }
+
+  register(on: Handlers): void {
+    on.messages.intercept(['load', 'watch'], (message, from) => this.takes(from, message));
   }
 
   /** Returns false if the message is for another part. */
@@ -91,7 +96,7 @@ export class Topics {
     this.#watches.share(key, undefined);
   }
 
-  lost(node: NodeId): void {
+  peerDown(node: NodeId): void {
     for (const key of this.#keysOf.get(node) ?? []) this.#end(node, key);
     this.#keysOf.delete(node);
   }

@@ -8,11 +8,13 @@
  *
  * Scenarios: sim/scenarios/groups.test.ts.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
 import { keepersOf, keeperZone } from '../../dynamo/ring/kept.ts';
 import type { NodeId } from '../../ids.ts';
 import type { GroupStatus, ListedTab, TabLinks } from '../../messages/group-messages.ts';
 import type { LinkPlan } from '../../ready.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Group } from './group.ts';
 import { Standby } from './standby.ts';
 
@@ -50,6 +52,13 @@ export class GroupLinks {
     this.#env = env;
     this.#group = group;
     this.#standby = new Standby(env);
+  }
+
+  register(on: Handlers, { watches }: { readonly watches: { has(key: string): boolean } }): void {
+    on.requests.intercept(['get', 'put'], ({ kind, key }) => {
+      // Each watch begins with a get. That get alone is no reason to open direct links to the key's owners.
+      if (kind === 'put' || !watches.has(key)) this.used(key);
+    });
   }
 
   /** Another tab has lost the hub. */

@@ -134,7 +134,7 @@ export class Group {
   }
 
   /** The direct link to the peer has closed. */
-  lost(peer: NodeId): void {
+  linkDown(peer: NodeId): void {
     if (this.#list?.from === peer) this.#list = undefined;
   }
 

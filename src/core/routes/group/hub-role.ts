@@ -53,7 +53,7 @@ export class HubRole {
   }
 
   /** A peer's `status` has come. A tab that has no list yet gets one at once. */
-  said(peer: NodeId, status: MessageOf<'status'>): void {
+  statusHeard(peer: NodeId, status: MessageOf<'status'>): void {
     const { env } = this.#parts;
     if (env.zone !== keeperZone) return;
     this.#firstStatusAt ??= env.now;
@@ -68,7 +68,7 @@ export class HubRole {
     if (this.#list.has(peer)) this.tellAll();
   }
 
-  lost(peer: NodeId, saidGoodbye: boolean): void {
+  linkDown(peer: NodeId, saidGoodbye: boolean): void {
     this.#statuses.delete(peer);
     this.#told.delete(peer);
     if (!this.#list.has(peer)) return;
@@ -87,8 +87,8 @@ export class HubRole {
       if (owner !== origin.from && this.#isTab(owner) && env.storing.mayRefill(owner, key)) refills.add(owner, key, []);
   }
 
-  diskRefused(): void {
-    this.#refusedAt = this.#parts.env.now;
+  writeEnded(_write: number, complete: boolean): void {
+    if (!complete) this.#refusedAt = this.#parts.env.now;
   }
 
   /** Sends the changes of the list, and repeats it for the tabs that have not confirmed it. */

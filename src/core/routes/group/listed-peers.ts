@@ -6,12 +6,14 @@
  * The invariant: a peer's `status` comes either from the hub or from the peer, so an older one never replaces a newer one for good.
  * Scenarios: sim/scenarios/groups.test.ts.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
 import type { Detector } from '../../dynamo/membership/detector.ts';
 import type { Membership } from '../../dynamo/membership/membership.ts';
 import type { NodeId } from '../../ids.ts';
 import type { StatusReport } from '../../message.ts';
 import type { ListedTab } from '../../messages/group-messages.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Group } from './group.ts';
 import type { GroupLinks } from './group-links.ts';
 import { reportOf } from './tab-list.ts';
@@ -54,8 +56,12 @@ export class ListedPeers {
     this.#parts = parts;
   }
 
+  register(on: Handlers): void {
+    on.messages.handle('hub-lost', ({ node }, from) => this.hubLost(from, node));
+  }
+
   /** The peer's link has closed, and the other parts have dropped its `status`. If the hub still lists the peer, `update` reports its entry again. */
-  lost(peer: NodeId): void {
+  peerDown(peer: NodeId): void {
     this.#reported.delete(peer);
   }
 

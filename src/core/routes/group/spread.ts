@@ -4,27 +4,22 @@
  * Shortcut: an edit among five phones takes 1.6 kB instead of 2.2 kB.
  * Scenarios: sim/scenarios/groups.test.ts.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
 import { mustBeStrict } from '../../config.ts';
-import type { Target } from '../../dynamo/coordinator/fanout.ts';
+import type { OpenPut } from '../../dynamo/extensions/kept-nodes.ts';
+import type { Spread } from '../../dynamo/extensions/routes.ts';
+import type { Target } from '../../dynamo/ring/preference.ts';
 import type { NodeId } from '../../ids.ts';
-import type { MessageOf } from '../../message.ts';
 
 type Env = Needs<'reach' | 'holds' | 'group'>;
-
-interface Put {
-  readonly key: string;
-  readonly strictAt: NodeId | undefined;
-}
-
-type Spread = { readonly also: readonly NodeId[] } & Pick<MessageOf<'store'>, 'standIns'>;
 
 /** Whether the hub passes the put on to this node. If this tab does not *hold* the key (store all keys of its prefix), it prefers a direct link. */
 export const goesThroughHub = ({ group, holds, reach }: Env, key: string, node: NodeId): boolean =>
   group.isBehindHub(node) && (holds.covers(key) || !reach.isDirect(node));
 
 /** The fields to add to the hub's `store`. Undefined if the hub passes nothing on. */
-export function spreadOf(env: Env, put: Put, targets: readonly Target[]): Spread | undefined {
+export function spreadOf(env: Env, put: OpenPut, targets: readonly Target[]): Spread | undefined {
   const { hub } = env.group;
   if (hub === undefined || !targets.some(({ node }) => node === hub)) return undefined;
   const isStrict = (node: NodeId): boolean => mustBeStrict(env.options, put.strictAt === node);

@@ -6,10 +6,12 @@
  * The invariant: each `relay-offer` lists all routes of its receiver, so a later one makes up for a lost one.
  * Scenarios: sim/scenarios/relays.test.ts.
  */
+
 import type { Needs } from '../../capabilities/needs.ts';
+import type { DirectLinks } from '../../dynamo/membership/direct-links.ts';
 import type { NodeId } from '../../ids.ts';
 import { isVisitorMessage, type MessageOf, type Relayed } from '../../message.ts';
-import type { DirectLinks } from './direct-links.ts';
+import type { Handlers } from '../../step/handlers.ts';
 
 export class RelayRole {
   readonly #env: Needs<'out' | 'group'>;
@@ -26,6 +28,17 @@ export class RelayRole {
     this.#direct = direct;
   }
 
+  register(on: Handlers): void {
+    on.messages.handle('relay-request', ({ nodes }, from) => this.requested(from, nodes));
+    on.messages.intercept('relay', ({ to, message }, from) => {
+      if (to !== undefined) this.forward(from, to, message);
+      return to !== undefined;
+    });
+    on.messages.intercept('store', (store, from) => {
+      if (store.also && this.#env.group.isHub) this.spread(from, store);
+    });
+  }
+
   requested(peer: NodeId, nodes: readonly NodeId[]): void {
     if (!this.#direct.has(peer)) return;
     if (nodes.length > 0) this.#requests.set(peer, nodes);
@@ -37,7 +50,7 @@ export class RelayRole {
   }
 
   /** The direct link to the peer has closed, and with it each relayed link that went over it. */
-  lost(peer: NodeId, saidGoodbye: boolean): void {
+  linkDown(peer: NodeId, saidGoodbye: boolean): void {
     this.#requests.delete(peer);
     this.#announced.delete(peer);
     this.update(saidGoodbye ? peer : undefined);

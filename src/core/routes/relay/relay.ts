@@ -14,12 +14,14 @@
  */
 
 import type { Needs } from '../../capabilities/needs.ts';
+import type { DynamoParts } from '../../dynamo/parts.ts';
 import type { Detector } from '../../dynamo/membership/detector.ts';
 import type { NodeId } from '../../ids.ts';
 import { isRelayed, isVisitorMessage, type Relayed } from '../../message.ts';
-import { lengthOf } from '../../pacing/contents.ts';
+import { lengthOf } from '../../message-contents.ts';
 import type { Send } from '../../ready.ts';
 import { isAnswer } from '../../step/calls.ts';
+import type { Handlers } from '../../step/handlers.ts';
 import type { Gateways } from '../crowd/gateways.ts';
 import type { RelayedLinks } from './relayed-links.ts';
 
@@ -45,8 +47,18 @@ export class Relay {
     this.#links = links;
   }
 
+  register(on: Handlers, { peerEvents }: Pick<DynamoParts, 'peerEvents'>): void {
+    on.messages.handle('relay', ({ from, message }, peer) => {
+      if (from === undefined || !this.accepts(peer, from, message)) return;
+      // If the sender's link is not this relayed one, the message says nothing about that link.
+      if (this.#detector.via(from) !== undefined) return peerEvents.hear(from, message);
+      if (isAnswer(message)) this.#detector.silence.answered(from, 0);
+      on.messages.dispatch(message, from);
+    });
+  }
+
   /** Whether any message may need a relay. */
-  get isUsed(): boolean {
+  get #isUsed(): boolean {
     return this.#env.group.hub !== undefined || this.#gateways.routes.size + this.#back.size + this.#links.size > 0;
   }
 
@@ -59,13 +71,15 @@ export class Relay {
   /** The message as it leaves this node. */
   route(send: Send): Send {
     const { to, message } = send;
-    if (to === this.#env.self || !isRelayed(message)) return send;
+    if (!this.#isUsed || to === this.#env.self || !isRelayed(message)) return send;
     const via = this.#relayOf(to, message);
     if (via === undefined) return send;
     if (isVisitorMessage(message) && 'id' in message && !isAnswer(message) && this.#env.calls.purpose(message.id)) {
       this.#open.set(`${message.id} ${to}`, { id: message.id, via, send: { to, message } });
     }
-    return { ...send, to: via, message: { type: 'relay', to, message } };
+    const envelope = { type: 'relay', to, message } as const;
+    this.#detector.sent(via, envelope);
+    return { ...send, to: via, message: envelope };
   }
 
   #relayOf(to: NodeId, message: Relayed): NodeId | undefined {

@@ -15,9 +15,9 @@
 import { backoff } from '../../basics/backoff.ts';
 import type { Needs } from '../../capabilities/needs.ts';
 import type { Detector } from '../../dynamo/membership/detector.ts';
+import type { DirectLinks } from '../../dynamo/membership/direct-links.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Gateways } from '../crowd/gateways.ts';
-import type { DirectLinks } from './direct-links.ts';
 
 type Env = Needs<'out' | 'random' | 'reach' | 'crowd' | 'rest' | 'group'>;
 
@@ -74,7 +74,7 @@ export class RelayedLinks {
   }
 
   /** The direct link to the peer has closed. */
-  lost(peer: NodeId): void {
+  linkDown(peer: NodeId): void {
     this.#routes.delete(peer);
     this.#requested.delete(peer);
   }

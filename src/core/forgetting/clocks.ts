@@ -4,12 +4,15 @@
  * how long this node has run. forgetting/uptime.ts keeps these times; this class only reads them.
  */
 
+import type { NodeClocks } from '../capabilities/needs.ts';
 import type { Facts } from '../dynamo/capabilities/facts.ts';
 import type { Placement } from '../dynamo/capabilities/placement.ts';
-import type { Uptime } from '../forgetting/uptime.ts';
+import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
+import type { Alive } from '../storage.ts';
+import type { Uptime } from './uptime.ts';
 
-export class Clocks {
+export class Clocks implements NodeClocks {
   readonly #facts: Facts;
   readonly #placement: Pick<Placement, 'isKept'>;
   readonly #uptime: Uptime;
@@ -50,6 +53,19 @@ export class Clocks {
       ...(wall !== undefined && { minute: Math.max(0, Math.round(wall / 60_000)) }),
       ...(this.#uptime.mayLag && { mayLag: true }),
     };
+  }
+
+  isBehind(peer: NodeId): boolean {
+    return this.#uptime.lagOf(peer) > this.#facts.options.times.day;
+  }
+
+  toStore(): Alive | undefined {
+    return this.#uptime.note(this.#facts.now);
+  }
+
+  get notePause(): number {
+    const { now, times } = this.#facts;
+    return this.mayCloseSoon ? this.#uptime.notePause(now, times.alive) : times.alive;
   }
 
   /** Like `now`, without the time in which this node stood still. */

@@ -18,10 +18,13 @@
 
 import { backoff } from '../../basics/backoff.ts';
 import type { Needs } from '../../capabilities/needs.ts';
+import type { Opening } from '../../dynamo/capabilities/events.ts';
+import type { DynamoParts } from '../../dynamo/parts.ts';
+import type { Membership } from '../../dynamo/membership/membership.ts';
+import { type Fact, hasRoomFor } from '../../dynamo/ring/history.ts';
 import type { GatewayLoad, VisitorStatus } from '../../message.ts';
 import { type Crowd, sizeOf, spareMembers } from '../../routes/crowd/crowd.ts';
-import { type Fact, hasRoomFor, type MembershipHistory } from '../ring/history.ts';
-import type { Membership } from './membership.ts';
+import type { Handlers } from '../../step/handlers.ts';
 
 /** In a crowd, a visitor gets these reports from its gateways (crowd/gateways.ts). */
 interface GatewayNews {
@@ -92,6 +95,13 @@ export class Lifecycle {
     this.#gateways = gateways;
   }
 
+  register(on: Handlers, { ringChanges }: Pick<DynamoParts, 'ringChanges'>): void {
+    on.timers.handle('join', () => {
+      this.tick();
+      ringChanges.check();
+    });
+  }
+
   /** How this visitor would join if a member called it: 'stayed' if it is ready to own data, else 'early'. Undefined if it will not join. */
   get joins(): VisitorStatus['joins'] {
     if (!this.isVisiting || this.#env.options.join === 'visit') return undefined;
@@ -102,7 +112,7 @@ export class Lifecycle {
     return this.#phase.kind === 'visiting';
   }
 
-  opened(history: MembershipHistory): void {
+  opened(_note: unknown, { history }: Opening): void {
     this.#isNew = history.length === 0;
   }
 
@@ -112,7 +122,7 @@ export class Lifecycle {
   }
 
   /** Resumes if already a member, else joins or visits once the ring is known. */
-  join(request: number, time: number): void {
+  joining(request: number, time: number): void {
     const { now, times, timers } = this.#env;
     const until = now + times.gossip * 2;
     this.#phase = { kind: 'joining', request, until };
@@ -123,7 +133,7 @@ export class Lifecycle {
     this.tick();
   }
 
-  leave(): void {
+  leaving(): void {
     if (this.#phase.kind === 'joining') this.#env.out.reply(this.#phase.request, { kind: 'failed', error: 'closed' });
     this.#phase = { kind: 'outside' };
     this.#env.leaves = true;

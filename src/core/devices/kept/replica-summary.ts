@@ -3,20 +3,22 @@
  * number of keys that it saved when it closed, and this *summary* updates them with each commit.
  * The invariant: both are what a node would compute from all committed entries.
  */
+
+import type { StoredChange } from '../../dynamo/capabilities/events.ts';
+import { isUncounted } from '../../dynamo/replica/key-index.ts';
+import { toggledRoot } from '../../dynamo/replica/merkle.ts';
+import type { Summary } from '../../dynamo/replica/replica.ts';
+import { textInTree } from '../../dynamo/replica/stored-partitions.ts';
+import { isChunk } from '../../file-keys.ts';
 import type { Partition } from '../../ids.ts';
 import type { RoomSummary } from '../../notes/keeper-note.ts';
 import type { Entry } from '../../storage.ts';
-import { isUncounted } from './key-index.ts';
-import type { StoredChange } from './key-writes.ts';
-import { toggledRoot } from './merkle.ts';
-import { textInTree } from './stored-partitions.ts';
 
 const countOf = (entry: Entry | undefined): number => Number(entry !== undefined && !isUncounted(entry));
 
-export class ReplicaSummary {
+export class ReplicaSummary implements Summary {
   readonly roots: string[];
   size: number;
-  /** The partitions of the keys that requests have needed since the opening. */
   readonly used = new Set<Partition>();
 
   constructor({ roots, size }: Pick<RoomSummary, 'roots' | 'size'>) {
@@ -26,7 +28,8 @@ export class ReplicaSummary {
 
   stored(partition: Partition, { key, before, after }: StoredChange): void {
     this.size += countOf(after) - countOf(before);
-    for (const text of [textInTree(key, before), textInTree(key, after)])
+    if (isChunk(key)) return;
+    for (const text of [textInTree(before), textInTree(after)])
       if (text !== undefined) this.roots[partition] = toggledRoot(this.roots[partition] ?? '', key, text);
   }
 }

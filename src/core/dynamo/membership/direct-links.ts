@@ -2,8 +2,9 @@
  * Records which peers have a direct link to this node, and since when. Relaying needs to tell direct links from relayed ones,
  * and the failure detector counts both as links.
  */
-import type { Facts } from '../../dynamo/capabilities/facts.ts';
+
 import type { NodeId } from '../../ids.ts';
+import type { Facts } from '../capabilities/facts.ts';
 
 export class DirectLinks {
   readonly #env: Facts;
@@ -14,11 +15,11 @@ export class DirectLinks {
     this.#env = env;
   }
 
-  up(peer: NodeId): void {
+  linkUp(peer: NodeId): void {
     this.#links.set(peer, this.#env.now);
   }
 
-  down(peer: NodeId): void {
+  linkDown(peer: NodeId): void {
     this.#links.delete(peer);
   }
 

@@ -3,12 +3,15 @@
  * also finds the states of keys in a message, from which carried-values.ts learns which values have crossed a link.
  */
 
-import type { KeyState } from '../dynamo/version/state.ts';
-import type { Message, Told } from '../message.ts';
-import type { KeyedState } from '../messages/prefix-messages.ts';
+import type { KeyState } from './dynamo/version/state.ts';
+import type { Message, Told } from './message.ts';
+import type { KeyedState } from './messages/prefix-messages.ts';
 
 /** Bytes that the parts of a message take on the wire, roughly. */
 const BYTES = { message: 60, key: 20, writer: 17, version: 30, range: 8 };
+
+/** A message of up to this many bytes always takes the control lane. */
+export const SHORT_BYTES = 2048;
 
 /** The states in a message that its receiver may store. */
 export function statesIn(message: Message): readonly KeyedState[] {

@@ -1,0 +1,28 @@
+/** Lets the simulator run the Dynamo layer without any extension. */
+import { composeDynamo } from '../../src/core/dynamo/compose.ts';
+import { DynamoNode } from '../../src/core/dynamo/node.ts';
+import type { CoreView } from '../../src/core/view.ts';
+import type { Core, CreateCore } from '../world/host.ts';
+
+export const dynamoAlone: CreateCore = (options) => {
+  const parts = composeDynamo(options);
+  const node = new DynamoNode(parts);
+  return {
+    step: (now, input) => node.step(now, input),
+    // It has the ring, the times and `reach`. Only the checkers of extensions ask for more.
+    env: parts.env as unknown as Core['env'],
+    view(): CoreView {
+      const view = node.view();
+      const members = view.members.map((member) => ({ ...member, closed: false }));
+      const ofExtensions = { isWaiting: false, visitors: [], relayed: [], crowd: undefined, alarms: [] };
+      return { ...view, ...ofExtensions, self: { ...view.self, visits: false }, members };
+    },
+    syncView() {
+      throw new Error('The Dynamo layer has no sync state.');
+    },
+    explain: (key) => node.explain(key),
+    held: () => node.held(),
+    state: (key) => node.state(key),
+    root: (partition) => node.root(partition),
+  };
+};
