@@ -42,8 +42,8 @@ export interface TraceEvent {
   reason: 'put' | 'repair' | 'hint' | 'sync' | undefined;
   /** If two nodes compare their data ([AE-1]): the part that is compared, or that was found to differ. */
   tree: TreePart | undefined;
-  /** If a put is answered and has succeeded: the nodes that count for its quorum, and the fallback nodes among them. */
-  receipt: { acks: NodeId[]; hinted: { for: NodeId; by: NodeId }[] } | undefined;
+  /** If a put is answered and has succeeded: the nodes that count for its quorum, the fallback nodes among them, and whether they are enough. */
+  receipt: { acks: NodeId[]; hinted: { for: NodeId; by: NodeId }[]; quorum: 'met' | 'under' } | undefined;
   /** If a request is answered and has failed: the reason, such as 'quorum', 'storage', 'siblings', 'closed' or 'unknown'. */
   error?: string;
 }

@@ -254,7 +254,8 @@ function outcomeOf(reply: ClientReply): Partial<TraceEvent> {
   if (reply.kind === 'failed') return { error: reply.error };
   if (reply.kind !== 'put') return {};
   const { outcome } = reply;
-  return outcome.ok ? { receipt: { acks: [...outcome.acks], hinted: [...outcome.hinted] } } : { error: outcome.error };
+  if (!outcome.ok) return { error: outcome.error };
+  return { receipt: { acks: [...outcome.acks], hinted: [...outcome.hinted], quorum: outcome.quorum } };
 }
 
 /** Observers hear of each get or put of a page as if it had a message of its own. */

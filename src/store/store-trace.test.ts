@@ -48,7 +48,11 @@ test('[MON-2] the trace of a put agrees with its receipt, message by message', a
   const own = ofRequest(traces[0]?.events ?? [], 'put');
   expect(own[0]).toMatchObject({ kind: 'asked', name: 'put', key, from: idOf(a), to: idOf(a) });
   expect(ackedBy(own).toSorted()).toEqual(receipt.acks.toSorted());
-  expect(own.find(({ kind }) => kind === 'answered')?.receipt).toEqual({ acks: receipt.acks, hinted: [] });
+  expect(own.find(({ kind }) => kind === 'answered')?.receipt).toEqual({
+    acks: receipt.acks,
+    hinted: [],
+    quorum: 'met',
+  });
   const sent = own.filter(({ kind, name }) => kind === 'sent' && name === 'store');
   expect(sent.map(({ to }) => to).toSorted()).toEqual(
     primariesOf(a, key)

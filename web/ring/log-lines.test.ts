@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { traceOfPut } from '../fixtures/fixture-trace.ts';
 import { nameMembers } from '../words/animals.ts';
-import { jsonLines, linesOf } from './log-lines.ts';
+import { jsonLines, linesOf, timeOf } from './log-lines.ts';
 
 const ids = ['fixtureaaaaa', 'fixturebbbbb', 'fixtureccccc'];
 const [self = '', other = ''] = ids;
@@ -20,6 +20,16 @@ test('a text finds keys, names and codes of nodes, and what happened', () => {
   }
   expect(found('asked put')).toHaveLength(2);
   expect(found('nowhere')).toEqual([]);
+});
+
+test('a text finds the lines that have all its words, in any order', () => {
+  const found = (text: string) => linesOf(events, text, names);
+  expect(found(`menu  ${names(other).name} SENT`).map(({ event }) => event)).toMatchObject([
+    { kind: 'sent', key: 'menu', to: other },
+  ]);
+  expect(found('menu cart/')).toEqual([]);
+  for (const line of found(''))
+    expect(found(`${timeOf(line.event)} ${line.what} ${line.who} · ${line.event.key}`)).toContainEqual(line);
 });
 
 test('a message has two nodes, any other event only this one', () => {

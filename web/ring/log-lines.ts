@@ -2,6 +2,7 @@
 import { msg } from '@lit/localize';
 import type { NodeId, TraceEvent } from '../../src/index.ts';
 import type { Names } from '../words/animals.ts';
+import { timeOfDay } from '../words/words.ts';
 
 export interface LogLine {
   readonly event: TraceEvent;
@@ -20,17 +21,22 @@ const kinds = (): Readonly<Record<TraceEvent['kind'], string>> => ({
   mark: msg('noted'),
 });
 
-/** The newest lines first: those with the text in their key, in the name or code of a node, or in the event. */
+export const timeOf = ({ at }: TraceEvent): string => timeOfDay(performance.timeOrigin + at, true);
+
+/** The newest lines first: those that have each word of the text in their key, in the name or code of a node, in the event, or in its time. */
 export function linesOf(events: readonly TraceEvent[], text: string, names: Names): readonly LogLine[] {
   const words = kinds();
-  const wanted = text.trim().toLowerCase();
+  const wanted = text.toLowerCase().split(/[\s→·]+/);
   const lines: LogLine[] = [];
   for (const event of events.toReversed()) {
     const { kind, name, reason, from, via, to, key = '' } = event;
     const nodes = (from === to ? [from] : [from, ...(via ? [via] : []), to]).map(names);
     const what = `${words[kind]} ${name}${reason ? ` (${reason})` : ''}`;
     const all = [what, key, ...nodes.map(({ label }) => label)].join('\n').toLowerCase();
-    if (all.includes(wanted)) lines.push({ event, what, who: nodes.map((node) => node.name).join(' → ') });
+    // A number without a colon, as in "Otter 47", would match the times of many other lines.
+    const isTime = (word: string): boolean => word.includes(':') && timeOf(event).toLowerCase().includes(word);
+    if (wanted.every((word) => all.includes(word) || isTime(word)))
+      lines.push({ event, what, who: nodes.map((node) => node.name).join(' → ') });
   }
   return lines;
 }
@@ -46,6 +52,7 @@ export function jsonLines(lines: readonly LogLine[], names: Names): string {
     ...rest,
     hintFor: hintFor.map(who),
     receipt: receipt && {
+      quorum: receipt.quorum,
       acks: receipt.acks.map(who),
       hinted: receipt.hinted.map((hint) => ({ for: who(hint.for), by: who(hint.by) })),
     },

@@ -9,10 +9,10 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { TraceEvent } from '../../src/index.ts';
 import { nameOfRoom } from '../../src/room/invitations/invitation-url.ts';
 import { base, controls } from '../theme/shared.ts';
-import { count, shortened, timeOfDay } from '../words/words.ts';
+import { count, shortened } from '../words/words.ts';
 import type { Inspected } from './inspected.ts';
 import './latencies.ts';
-import { jsonLines, type LogLine, linesOf } from './log-lines.ts';
+import { jsonLines, type LogLine, linesOf, timeOf } from './log-lines.ts';
 import { requestsIn, type TimedRequest } from './request-timings.ts';
 
 const firstLines = 30;
@@ -150,7 +150,7 @@ export class Log extends LitElement {
 
   #line({ event, what, who }: LogLine, isEntry: boolean) {
     return html`<li><button tabindex=${isEntry ? 0 : -1} @focus=${() => (this.entry = event.seq)} @click=${() => this.#choose(event)}>
-      <span class="soft">${timeOfDay(performance.timeOrigin + event.at, true)}</span><span class="what">${what}</span>
+      <span class="soft">${timeOf(event)}</span><span class="what">${what}</span>
       <span class="who soft">${who} · <bdi class="mono">${shortened(event.key ?? '')}</bdi></span>
     </button></li>`;
   }

@@ -99,5 +99,9 @@ function outcomeOf({ seq, receipt, error = '' }: TraceEvent, write: SeenWrite, i
   // The receipt names the acks that have met the quorum. More can come while it waits for this tab's disk.
   const confirmed = write.events.filter((event) => event.seq < seq && isConfirmation(event)).map(({ from }) => from);
   const copies = count(new Set([...receipt.acks, ...confirmed]).size, 'copy');
+  if (receipt.quorum === 'under')
+    return write.isDelete
+      ? msg(str`Done, but W was missed: only ${copies} deleted`)
+      : msg(str`Done, but W was missed: only ${copies} saved`);
   return write.isDelete ? msg(str`Done: ${copies} deleted`) : msg(str`Done: ${copies} saved`);
 }

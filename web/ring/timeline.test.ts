@@ -52,7 +52,7 @@ test.each([
       ...event,
       seq,
       at: seq,
-      receipt: event.receipt && { acks: [a, b], hinted: [] },
+      receipt: event.receipt && { ...event.receipt, acks: [a, b] },
     }));
     const { steps } = timelineOf(writeOf(events), { names, isOwner });
     expect(steps.slice(-2).map(({ text }) => text)).toEqual([own, 'Done: 3 copies saved']);
@@ -137,4 +137,14 @@ test('a relayed copy and its answer fly through the relay', () => {
     [b, a],
     [a, self],
   ]);
+});
+
+test('[DEMO-3] the outcome of a write says that W was missed', () => {
+  const under = put.map(({ receipt, ...event }) => ({
+    ...event,
+    receipt: receipt && ({ ...receipt, quorum: 'under' } as const),
+  }));
+  expect(shown(under).steps.find(({ isOutcome }) => isOutcome)?.text).toBe(
+    'Done, but W was missed: only 2 copies saved',
+  );
 });
