@@ -12,6 +12,7 @@ import { type ValueText, valueText } from '../words/value-text.ts';
 import { bytes, listed, shortened } from '../words/words.ts';
 import { type HeldVersion, heldVersions } from './held-versions.ts';
 import type { Inspected } from './inspected.ts';
+import { oneAtATime } from './one-at-a-time.ts';
 import { shownAs, valuesOf, verbatim } from './stored-values.ts';
 import { type ActorNames, clockOf, labelActors, nameActors, versionName, withRestores } from './version-words.ts';
 
@@ -102,7 +103,7 @@ class VersionsPanel extends LitElement {
    * Writes one version that replaces all shown ones: the chosen one, or the merge of all add-wins maps. If other versions have come
    * since, it shows them instead.
    */
-  async #keep(chosen: string | { readonly merged: unknown }): Promise<void> {
+  readonly #keep = oneAtATime(async (chosen: string | { readonly merged: unknown }) => {
     const { keyName, session } = this;
     const store = typeof chosen === 'string' ? verbatim(session) : session.store;
     this.failed = undefined;
@@ -126,7 +127,7 @@ class VersionsPanel extends LitElement {
       this.failed = `${msg('Your change was not saved.')} ${explained(error)}`;
       announce(this, this.failed);
     }
-  }
+  });
 
   protected override render() {
     const { session, failed } = this;

@@ -9,6 +9,7 @@ import { base, controls } from '../theme/shared.ts';
 import { explained } from '../words/errors.ts';
 import { milliseconds, shortened, timeOfDay } from '../words/words.ts';
 import type { Inspected } from './inspected.ts';
+import { oneAtATime } from './one-at-a-time.ts';
 import type { Commit } from './room-digests.ts';
 import { type SeenWrite, writesIn } from './seen-writes.ts';
 import { verbatim } from './stored-values.ts';
@@ -113,7 +114,7 @@ export class WritePanel extends LitElement {
   };
 
   /** Writes the same value with the context that was read, so only the version changes. */
-  readonly #again = async (): Promise<void> => {
+  readonly #again = oneAtATime(async () => {
     const { session, keyName } = this;
     if (!keyName) return;
     this.unfit = undefined;
@@ -129,7 +130,7 @@ export class WritePanel extends LitElement {
       this.problem = `${msg('Your change was not saved.')} ${explained(error)}`;
     }
     if (this.#remark) announce(this, this.#remark);
-  };
+  });
 
   get #remark(): string | undefined {
     return this.unfit ?? this.problem;
