@@ -99,3 +99,27 @@ test('[COLL-42] after a reload, a counter shows its written number and each devi
     await expect(lines.filter({ hasText: text })).toHaveCount(1);
   await expect(lines).toHaveCount(3);
 });
+
+test('[INSP-17] the table marks an item with a conflict, shows the winning value, and settles nothing', async ({
+  ring,
+}) => {
+  await using served = await serveFolder(await bundled('inspector-of-tasks.js'));
+  const [ann, ben] = await ring.open(2, { url: `${served.url}/#${createSealedSecret()}` });
+  await ring.agreed();
+  const { page } = ann;
+  for (const id of ['1', '2']) await page.evaluate((id) => inspectedTasks.set(id, { title: 'tea', tags: [] }), id);
+  await expect.poll(() => ben.page.evaluate(() => inspectedTasks.snapshot().items.size)).toBe(2);
+  await page.getByRole('button', { name: 'Tabring inspector', exact: true }).click();
+  await ring.cut([ann], [ben]);
+  await ben.page.evaluate(() => inspectedTasks.patch('1', { title: 'rum' }));
+  await page.evaluate(() => inspectedTasks.patch('1', { title: 'mate' }));
+  await ring.heal();
+  const marked = page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'conflict' }) });
+  await expect(marked).toHaveText([/1\s+conflict\s+mate\s+\+1/]);
+  const isWhole = (texts: Element[]) => texts.every(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth);
+  expect(await marked.locator('bdi').evaluateAll(isWhole)).toBe(true);
+  await marked.click();
+  await expect(page.getByTestId('fields')).toContainText(/lost\s+"rum"/);
+  await page.evaluate(() => inspectedTasks.patch('1', { stock: 3 }));
+  expect(await page.evaluate(() => inspectedTasks.conflicts('1'))).toEqual({ title: ['rum'] });
+});

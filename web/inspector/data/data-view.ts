@@ -203,7 +203,7 @@ class DataPanel extends LitElement {
       </div>
       ${source.failure ? html`<p class="notice bad">The table cannot be read. ${sentenceOf(String(Object(source.failure).message))}</p>` : nothing}
       <tb-table .session=${session} .source=${source} .all=${all} .rows=${rows} .order=${query} .unsynced=${unsynced}
-        @choose-key=${this.#chosen} @sort=${({ detail }: CustomEvent<Order>) => this.#change(detail)}></tb-table>
+        .conflicted=${source.collection?.snapshot().conflicted} @choose-key=${this.#chosen} @sort=${({ detail }: CustomEvent<Order>) => this.#change(detail)}></tb-table>
       <p class="foot" data-testid="row-count">${countOf(table, source, search !== '' || isUnsyncedOnly ? rows.length : undefined)}</p>
       ${this.#summary()}`;
   }

@@ -4,39 +4,11 @@ import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { fieldOf } from '../../../src/collection/json.ts';
 import type { Inspected } from '../../ring/inspected.ts';
-import { byField, byId, cellText, fieldNamesOf, isFile, type Order } from './arrange.ts';
+import { cellText, isFile, type Order } from './arrange.ts';
+import { type Column, columnsOf, shortId } from './columns.ts';
 import { dataStyles } from './data-styles.ts';
 import type { Row, Source } from './source.ts';
 import './thumbnail.ts';
-
-interface Column {
-  readonly name: string;
-  readonly sortBy: string;
-  /** In px. */
-  readonly width: number;
-}
-
-/** An item's own view has all fields. */
-const columnsMax = 50;
-/** So many rows decide the width of a column. */
-const sampleSize = 100;
-
-/** Random ids differ at their end. */
-const shortId = (id: string): string => (/^(?=.*\d)[\w.~-]{20,}$/.test(id) ? `…${id.slice(-5)}` : id || '""');
-
-function columnsOf(rows: readonly Row[]): Column[] {
-  const sample = [...rows.slice(0, sampleSize / 2), ...rows.slice(-sampleSize / 2)];
-  const column = (name: string, sortBy: string, lengthIn: (row: Row) => number): Column => {
-    const characters = Math.min(24, Math.max(name.length + 2, ...sample.map(lengthIn)));
-    return { name, sortBy, width: 18 + Math.ceil(7.5 * characters) };
-  };
-  const lengthOf = (value: unknown): number => cellText(value).length + (isFile(value) ? 5 : 0);
-  const names = fieldNamesOf(rows).slice(0, columnsMax);
-  return [
-    column('id', byId, ({ id }) => shortId(id).length + 2),
-    ...names.map((name) => column(name, byField(name), ({ fields }) => lengthOf(fieldOf(fields, name)))),
-  ];
-}
 
 export class DataTable extends LitElement {
   static override properties = {
@@ -46,6 +18,7 @@ export class DataTable extends LitElement {
     rows: { attribute: false },
     order: { attribute: false },
     unsynced: { attribute: false },
+    conflicted: { attribute: false },
     active: { state: true },
   };
   declare session: Inspected;
@@ -55,6 +28,8 @@ export class DataTable extends LitElement {
   declare rows: readonly Row[];
   declare order: Order;
   declare unsynced: ReadonlySet<string>;
+  /** The ids of the items with conflicts. A conflict may come or go while all rows stay the same. */
+  declare conflicted: readonly string[] | undefined;
   /** The key of the row that has had the focus last. */
   declare active: string | undefined;
   #columns: readonly Column[] = [];
@@ -109,7 +84,10 @@ export class DataTable extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('all')) this.#columns = columnsOf(this.all);
+    if (changed.has('all') || changed.has('conflicted')) {
+      const fields = (this.conflicted ?? []).flatMap((id) => Object.keys(this.#conflictsOf(id)));
+      this.#columns = columnsOf(this.all, new Set(fields));
+    }
     this.#virtual.setOptions({ count: this.rows.length });
   }
 
@@ -118,6 +96,11 @@ export class DataTable extends LitElement {
     if (!button) return;
     this.#isFocusDue = false;
     button.focus();
+  }
+
+  /** This does not count as the application's reading, so a later edit keeps the values that have lost ([COLL-6]). */
+  #conflictsOf(id: string): Readonly<Record<string, readonly unknown[]>> {
+    return this.source.collection?.conflicts(id) ?? {};
   }
 
   #move(event: KeyboardEvent, from: number): void {
@@ -167,7 +150,8 @@ export class DataTable extends LitElement {
 
   #row(row: Row, index: number, isTabStop: boolean) {
     const { key, id, fields, problem, isDeleted } = row;
-    const conflicts = this.source.collection?.conflicts(id) ?? {};
+    const conflicts = this.#conflictsOf(id);
+    const hasConflict = Object.keys(conflicts).length > 0;
     const state = isDeleted
       ? html`<span class="tag warn">deleted</span>`
       : problem && html`<span class="tag bad">invalid</span>`;
@@ -177,13 +161,14 @@ export class DataTable extends LitElement {
         ${at === 0 ? state : nothing}
         ${isFile(value) ? html`<tb-thumbnail .session=${this.session} .file=${value}></tb-thumbnail>` : nothing}
         <bdi data-type=${typeof value}>${cellText(value)}</bdi>
-        ${Object.hasOwn(conflicts, name) ? html`<span class="tag" role="img" aria-label="conflict" title="Conflict: other values have lost">+${conflicts[name]?.length}</span>` : nothing}
+        ${Object.hasOwn(conflicts, name) ? html`<span class="tag warn" role="img" aria-label="conflict" title="Conflict: other values have lost">+${conflicts[name]?.length}</span>` : nothing}
       </div></td>`;
     };
-    return html`<tr aria-rowindex=${index + 2} ?data-invalid=${problem} ?data-deleted=${isDeleted}
+    return html`<tr aria-rowindex=${index + 2} ?data-invalid=${problem} ?data-deleted=${isDeleted} ?data-conflict=${hasConflict}
       @click=${() => this.dispatchEvent(new CustomEvent('choose-key', { detail: key }))} @keydown=${(event: KeyboardEvent) => this.#move(event, index)}>
       <th scope="row"><button title=${key} tabindex=${isTabStop ? 0 : -1} ?data-active=${key === this.active}>
         <bdi class="mono">${shortId(id)}</bdi>
+        ${hasConflict ? html`<span class="tag warn">conflict</span>` : nothing}
         ${this.unsynced.has(key) ? html`<i class="mark" role="img" aria-label="not synced" title="Not synced"></i>` : nothing}
       </button></th>
       ${this.#columns.slice(1).map(cell)}
