@@ -58,6 +58,12 @@ test('the first lesson by keyboard, forwards and back; its question can be faile
   await expect(page.getByRole('checkbox', { name: 'Bee' })).toBeChecked();
   await page.getByRole('button', { name: 'Check' }).press('Enter');
   await expect(verdict).toContainText('Yes: Bee, Dog, and Elk.');
+  await test.step('[DEMO-3] a change of the answer on the ring ends its verdict', async () => {
+    await page.getByRole('button', { name: /^Bee/ }).press('Enter');
+    await expect(verdict).toBeEmpty();
+    await page.getByRole('button', { name: /^Bee/ }).press('Enter');
+    await page.getByRole('button', { name: 'Check' }).press('Enter');
+  });
   await expect(page.getByTestId('disk-Dog')).toContainText('honey');
   for (const [name, said] of [
     ['RING-3', 'preference list starts at'],

@@ -1,6 +1,6 @@
 /** The question at the end of a lesson. The simulated ring gives the answer, and the reader may try as often as needed. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
-import { css, html, LitElement, nothing } from 'lit';
+import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import type { Question } from '../../sim/lessons/question.ts';
 import type { Recording } from '../../sim/lessons/recording.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
@@ -46,6 +46,11 @@ export class QuestionForm extends LitElement {
     updateWhenLocaleChanges(this);
   }
 
+  /** The answer may also be changed on the ring. */
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('picked')) this.verdict = undefined;
+  }
+
   readonly #check = (event: Event): void => {
     event.preventDefault();
     const { question, recording, picked } = this;
@@ -55,7 +60,6 @@ export class QuestionForm extends LitElement {
   };
 
   #pick(choice: string): void {
-    this.verdict = undefined;
     this.dispatchEvent(new CustomEvent('pick', { detail: choice }));
   }
 
