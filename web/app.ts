@@ -2,8 +2,9 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { createSecret, type Store } from '../src/index.ts';
+import { type AddWinsMap, createSecret, type Store } from '../src/index.ts';
 import { isClosed, nameOfRoom } from '../src/room/invitations/invitation-url.ts';
+import type { ReplayOffer } from './replay/offer.ts';
 import { enterRoom, invitationTo, secretOf, secretReplaced } from './routes/room-secrets.ts';
 import {
   cutShort,
@@ -33,6 +34,7 @@ import { hasLeft } from './state/reachability.ts';
 import { type OpenClassroom, type OpenSession, type OpenStore, RoomController } from './state/room-controller.ts';
 import type { RoomModel } from './state/room-model.ts';
 import { icon } from './theme/icons.ts';
+import { withWholeOptions } from './theme/options.ts';
 import { base, controls } from './theme/shared.ts';
 import { explained } from './words/errors.ts';
 import { chooseLanguage, languages, shownLanguage } from './words/language.ts';
@@ -238,6 +240,11 @@ export class App extends LitElement {
     this.renderRoot.querySelector<Announcer>('tb-announcer')?.say(detail);
   };
 
+  readonly #record = ({ detail }: CustomEvent<AddWinsMap>): void => {
+    // The element may not be loaded yet.
+    this.renderRoot.querySelector<Element & Partial<ReplayOffer>>('tb-replay-offer')?.noteSaving?.(detail);
+  };
+
   readonly #turnTheme = (): void => {
     this.theme = nextTheme(this.theme);
     applyTheme(this.theme);
@@ -361,7 +368,7 @@ export class App extends LitElement {
     const given = guard([isShown ? session : session.store], () => session);
     const shown = this.hash === undefined ? { room: session.room, cart: this.#cart } : undefined;
     return html`<tb-shop .session=${given} cart=${this.#cart} ?hidden=${!isShown} .earlier=${shown && usedCartBeside(shown)}
-      @cart-used=${() => shown && keepUsedCart(shown)}></tb-shop>`;
+      @cart-used=${() => shown && keepUsedCart(shown)} @cart-saving=${this.#record}></tb-shop>`;
   }
 
   #main(route: RoomRoute) {
@@ -375,7 +382,7 @@ export class App extends LitElement {
       case 'failed':
         return html`<section class="card wait" role="alert">
           <h1>${msg('This tab could not join')}</h1>
-          <p>${explained(session.error)}</p>
+          <p>${withWholeOptions(explained(session.error))}</p>
           ${session.again ? html`<p class="soft">${msg('This page keeps trying.')}</p>` : nothing}
           <button class="primary" @click=${() => this.#stores?.retry()}>${msg('Try again')}</button>
         </section>`;
@@ -419,7 +426,7 @@ const forTeachers = () =>
   html`<p class="row">${msg('Showing this to a class?')} ${
     isSecureContext
       ? html`<button class="compact" @click=${openTeachersRoom}>${msg('Open a teacher’s room')}</button>`
-      : msg('A teacher’s room needs https: start the server with “npm start -- --https”.')
+      : html`<span>${withWholeOptions(msg('A teacher’s room needs https: start the server with “npm start -- --https”.'))}</span>`
   }</p>`;
 
 async function openTeachersRoom(): Promise<void> {

@@ -59,14 +59,14 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...tests('src/store', 'store-load', 'store-outages', 'store-visits'),
     ...tests('src/wire', 'codec.property'),
     ...tests('tests/robustness', 'unknown-options'),
-    ...tests('web/shop', 'cart-session', 'helper-shopping'),
+    ...tests('web/shop', 'cart-session', 'helper-shopping', 'shown-cart'),
     ...tests('web/history', 'histories'),
     // Real tabs.
     ...['e2e/compatibility/', 'e2e/faults/', 'e2e/store/'],
     ...specs('e2e', 'cuts', 'partition'),
     ...specs('e2e/network', 'signaling', 'without-udp'),
     ...specs('e2e/page', 'helpers', 'names', 'offline', 'replay', 'room-file', 'settings', 'sides', 'split'),
-    ...specs('e2e/page', 'double-clicks', 'merge', 'twelve-tabs'),
+    ...specs('e2e/page', 'double-clicks', 'merge', 'restored-cart', 'twelve-tabs'),
     // The packed package.
     ...specs('tests/package', 'accounts', 'badge', 'typed-text'),
     ...specs('tests/package', 'board-photo', 'compatibility', 'components', 'restore', 'saved', 'shut-out'),

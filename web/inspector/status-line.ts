@@ -7,6 +7,7 @@ import { alarmText, alarmTitle } from '../state/alarm-words.ts';
 import { groupOf, type RoomModel } from '../state/room-model.ts';
 import { isAway, keeperAmong } from '../state/room-tabs.ts';
 import { closedText, counted, named } from '../state/room-words.ts';
+import { withWholeOptions } from '../theme/options.ts';
 import { count } from '../words/words.ts';
 import type { OwnCuts } from './own-cuts.ts';
 
@@ -53,7 +54,7 @@ export function alarmList({ view, model }: Inspected) {
     view.alarms,
     ({ code }) => code,
     (alarm) => html`<details data-testid="inspector-alarm" data-code=${alarm.code}>
-      <summary>${msg('Alarm:')} ${alarmTitle(alarm)}</summary><p>${withNames(alarmText(alarm, view))}</p>
+      <summary>${msg('Alarm:')} ${alarmTitle(alarm)}</summary><p>${withWholeOptions(withNames(alarmText(alarm, view)))}</p>
     </details>`,
   )}</div>`;
 }

@@ -1,6 +1,7 @@
 /** Records during a network partition, and afterwards offers the link that replays it. Without a link it takes no room. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
+import type { AddWinsMap } from '../../src/index.ts';
 import { formatRoute } from '../routes/router.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { roomModel } from '../state/room-model.ts';
@@ -56,6 +57,11 @@ export class ReplayOffer extends LitElement {
     this.#pack();
   }
 
+  /** Takes the shop's cart with the clicks that the store does not have yet. */
+  noteSaving(cart: AddWinsMap): void {
+    this.#recorder?.noteSaving(cart);
+  }
+
   /** One after the other, so that the latest recording holds. */
   readonly #pack = (): void => {
     this.#packing = this.#packing.then(async () => {
@@ -74,9 +80,10 @@ export class ReplayOffer extends LitElement {
   }
 }
 
-const roomOf = ({ store, cutControl, people, helpers }: OpenSession, key: string): RecordedRoom => ({
+const roomOf = ({ store, real, cutControl, people, helpers }: OpenSession, key: string): RecordedRoom => ({
   store,
   key,
+  editor: real.view().self.id,
   cuts: () => cutControl.state(store.view()),
   model: (cuts) =>
     roomModel(store.view(), { cuts, company: helpers ? undefined : people.company(), simulated: helpers?.nodes }),

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { addWinsMap, createEditor, json, openStore, type Store } from '../../src/index.ts';
+import { type AddWinsMap, addWinsMap, createEditor, json, openStore, type Store } from '../../src/index.ts';
 import { MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { linkCuts } from '../state/cut-control.ts';
 import type { SplitCommand } from '../state/network-partition.ts';
@@ -10,7 +10,7 @@ import { SplitRecorder } from './recorder.ts';
 import type { Shelf } from './split-log.ts';
 import { viewOfStep } from './step-view.ts';
 
-const { add, addWins, isAddWinsMap } = addWinsMap;
+const { add, addWins, isAddWinsMap, remove } = addWinsMap;
 const patienceMs = 20_000;
 let closing = new AbortController();
 
@@ -79,7 +79,7 @@ async function room() {
         ? { ...linkCuts(view()), cut: new Set<string>(), splitting: true }
         : { ...linkCuts(view()), split: page.split };
     recorder = new SplitRecorder(
-      { store, key: 'cart', cuts, model: (cuts) => roomModel(view(), { cuts }), shelf },
+      { store, key: 'cart', editor: idOf(here.store), cuts, model: (cuts) => roomModel(view(), { cuts }), shelf },
       () => undefined,
     );
     await until(() => expect(page.readings).toBeGreaterThan(readings));
@@ -97,6 +97,7 @@ async function room() {
     load,
     unload: () => recorder?.dispose(),
     look: () => recorder?.look(),
+    noteSaving: (cart: AddWinsMap) => recorder?.noteSaving(cart),
     noted: (steps: number) => until(() => expect(logged()).toHaveLength(steps)),
     async cut() {
       const at = Date.now();
@@ -155,6 +156,75 @@ test('a split in which the cart stays the same is not offered, and neither is an
   await here.buy('honey');
   await here.buy('eggs');
   expect(recording()).toBeUndefined();
+});
+
+const cartIn = async (store: Store<unknown>) =>
+  addWins((await store.get('cart', { r: 1 })).values.filter(isAddWinsMap));
+
+/** Where the replay says that each line of the merged cart has changed. */
+function origins({ recording }: Room): Record<string, string | undefined> {
+  const made = recording();
+  const lines = (made && viewOfStep(made, made.steps.length - 1).carts[0]?.lines) ?? [];
+  return Object.fromEntries(lines.map(({ item, origin }) => [item, origin?.replace(/.*’s side/, 'this side')]));
+}
+
+/** A save that began during the cut ends after the heal, when its read has found the other side's cart. */
+async function healAndSave({ here, heal }: Room, cart: AddWinsMap): Promise<void> {
+  heal();
+  await until(async () => expect(JSON.stringify(await cartIn(here.store))).toContain('eggs'));
+  await here.store.update('cart', (siblings) => addWins([cart, ...siblings.filter(isAddWinsMap)]));
+}
+
+test('[DEMO-3] a click that is still being saved at the heal is a step of its own side', async () => {
+  const tabs = await room();
+  await tabs.cut();
+  await tabs.there.buy('eggs');
+  const cart = remove(await cartIn(tabs.here.store), 'milk');
+  tabs.noteSaving(cart);
+  await healAndSave(tabs, cart);
+  expect(await story(tabs)).toEqual(['together: milk', 'cut: milk', 'changed: ', 'healed: ', 'merged: eggs']);
+  expect(origins(tabs)).toEqual({ milk: 'this side', eggs: 'the other side' });
+});
+
+test.each(['alone', 'merged'])(
+  '[DEMO-3] an addition of this side that arrives after the heal, %s, is not credited to the other side',
+  async (way) => {
+    const tabs = await room();
+    const { here, there } = tabs;
+    const near = add(await cartIn(here.store), 'honey', 1, createEditor(idOf(here.store))());
+    const far = add(await cartIn(there.store), 'eggs', 1, createEditor(idOf(there.store))());
+    await tabs.cut();
+    tabs.heal();
+    await tabs.noted(3);
+    for (const cart of way === 'alone' ? [near, far] : [addWins([near, far])]) {
+      const { readings } = tabs.page;
+      await here.store.put('cart', cart);
+      await until(() => expect(tabs.page.readings).toBeGreaterThan(readings));
+    }
+    expect((await story(tabs))?.at(-1)).toBe('merged: eggs honey milk');
+    expect(origins(tabs)).toEqual({ honey: 'this side', eggs: 'the other side', milk: undefined });
+  },
+);
+
+test('[DEMO-3] the replay has restored carts, before and during the cut', async () => {
+  const tabs = await room();
+  const { here, page } = tabs;
+  const saved = await cartIn(here.store);
+  const restore = async () => {
+    await until(async () => expect(JSON.stringify(await cartIn(here.store))).toContain('honey'));
+    const { readings } = page;
+    const { context } = await here.store.get('cart', { r: 1 });
+    await here.store.put('cart', saved, { context, w: 1 });
+    await until(() => expect(page.readings).toBeGreaterThan(readings));
+  };
+  await here.buy('honey');
+  await restore();
+  await tabs.cut();
+  await Promise.all([here.buy('honey'), tabs.there.buy('eggs')]);
+  await tabs.noted(3);
+  await restore();
+  tabs.heal();
+  expect(await story(tabs)).toEqual([...wholeStory.slice(0, 3), 'changed: milk', 'healed: milk', 'merged: eggs milk']);
 });
 
 test('a message that the cut has dropped is not shown as delivered at the heal', async () => {

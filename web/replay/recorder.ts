@@ -5,7 +5,7 @@
  * It listens to the store itself, because a hidden page takes no views while the user shops in another tab.
  */
 import { type AddWinsMap, addWinsMap, type NodeId, type Store } from '../../src/index.ts';
-import { editorsOf, includes } from '../shop/added-by.ts';
+import { editorsOf, includes, withAdditions } from '../shop/added-by.ts';
 import type { CutState } from '../state/cut-control.ts';
 import { sideIn, untilHealedS } from '../state/network-partition.ts';
 import type { Cut, Group, RoomModel } from '../state/room-model.ts';
@@ -26,6 +26,8 @@ export interface RecordedRoom {
   readonly store: Store<unknown>;
   /** The key of the cart. */
   readonly key: string;
+  /** The node to which this tab's edits are credited. Among helpers, it is not the node of `store`. */
+  readonly editor: NodeId;
   /** The room at this moment. */
   readonly cuts: () => CutState;
   readonly model: (cuts: CutState) => RoomModel;
@@ -45,7 +47,7 @@ export class SplitRecorder {
   #isReturning = false;
   /** Whether this page has seen the room without a cut. */
   #wasWhole = false;
-  /** The latest versions of the cart, and all versions so far as one; undefined until the cart has been read. */
+  /** The latest versions of the cart, and their merge; undefined until the cart has been read. */
   #versions: readonly AddWinsMap[] = [];
   #cart: AddWinsMap | undefined;
   #messages = new Map<string, [NodeId, NodeId]>();
@@ -78,6 +80,15 @@ export class SplitRecorder {
     if (model?.cut && isInTwo(model)) this.#cut(model, model.cut, cuts);
     else if (log?.phase === 'cut' && (!model || !this.#isReturning || hasEnded(log, model))) this.#heal(log);
     this.#wasWhole = !model || !isInTwo(model);
+  }
+
+  /** Takes the shop's cart with the clicks that are being saved. The store may have them only after the heal. */
+  noteSaving(cart: AddWinsMap): void {
+    if (this.isDuringCut) this.look();
+    const log = this.#log;
+    if (log?.phase !== 'cut' || this.#isReturning || includes(log.cart, cart)) return;
+    log.cart = merge(log.cart, cart);
+    this.#note(log, { kind: 'changed' });
   }
 
   dispose(): void {
@@ -187,9 +198,10 @@ export class SplitRecorder {
     for await (const { values } of store.watch(key, { signal: this.#closing.signal })) {
       // The other side's changes may arrive before the event that tells of the heal.
       if (this.isDuringCut) this.look();
-      const isFirst = this.#cart === undefined;
+      const last = this.#cart;
+      const isFirst = last === undefined;
       this.#versions = values.filter(isAddWinsMap);
-      this.#cart = this.#versions.reduce(merge, this.#cart ?? emptyMap());
+      this.#cart = addWins(this.#versions);
       const log = this.#log;
       if (!log || this.#isReturning) continue;
       const [first, second] = log.steps;
@@ -198,7 +210,8 @@ export class SplitRecorder {
         log.cart = this.#cart;
         first.lines = linesOf(log.cart);
         this.#save(log);
-      } else this.#takeVersions(log, isFirst);
+      } else if (last && !includes(this.#cart, last)) this.#replace(log, this.#cart);
+      else this.#takeVersions(log, isFirst);
     }
   }
 
@@ -210,30 +223,50 @@ export class SplitRecorder {
     log.cart = news.reduce(merge, ours);
     const step = isUnseen ? { isUnseen } : {};
     if (log.phase === 'cut') this.#note(log, { ...step, kind: 'changed' });
-    else this.#meet(log, ours, addWins(news), step);
+    else this.#meet(log, ours, news, step);
   }
 
-  #meet(log: SplitLog, ours: AddWinsMap, arrived: AddWinsMap, step: Pick<LoggedStep, 'isUnseen'>): void {
+  /** The cart was replaced, as by a restore. After the heal, that is no part of the split. */
+  #replace(log: SplitLog, cart: AddWinsMap): void {
+    if (log.phase === 'meeting') this.#end(log);
+    if (log.phase !== 'cut') return;
+    log.cart = cart;
+    this.#note(log, { kind: 'changed' });
+  }
+
+  /** `before`: the cart without the news. They may be from this side too: its other tabs may have been saving at the heal. */
+  #meet(log: SplitLog, before: AddWinsMap, news: readonly AddWinsMap[], step: Pick<LoggedStep, 'isUnseen'>): void {
     const { tabs, steps, theirs } = log;
-    const isApart = !includes(arrived, ours);
-    const hasMerged = steps.at(-1)?.kind === 'merged';
-    const editors = editorsOf(arrived, [ours]);
-    const isNear = (node: NodeId): boolean => tabs.some(({ id, isFar }) => id === node && !isFar);
     // An edit after the split is no part of it, and neither is any later one.
-    if (!isApart && (hasMerged || (editors.length > 0 && editors.every(isNear)))) {
+    if (log.ours && includes(addWins(news), before)) {
       this.#end(log);
       return;
     }
+    const isNear = (node: NodeId): boolean =>
+      node === this.#room.editor || tabs.some(({ id, isFar }) => id === node && !isFar);
+    const isOurs = (cart: AddWinsMap): boolean => {
+      const editors = editorsOf(cart, [before]);
+      return editors.length > 0 && editors.every(isNear);
+    };
+    const far = news.filter((cart) => !isOurs(cart));
+    const ours = news.filter(isOurs).reduce(merge, log.ours ?? before);
+    const arrived = addWins(far);
+    log.ours = withAdditions(ours, arrived, isNear);
+    if (far.length === 0 && steps.at(-1)?.kind !== 'merged') return void this.#save(log);
     // The other side's changes may arrive in parts, from several of its tabs.
-    if (hasMerged) steps.pop();
+    if (steps.at(-1)?.kind === 'merged') steps.pop();
     // A cart that includes ours may have been merged on the way, unless this side is known to have changed nothing.
-    const isTheirs = isApart || steps.every(({ kind }) => kind !== 'changed' && kind !== 'joined');
-    log.theirs = isTheirs ? merge(theirs ?? arrived, arrived) : undefined;
-    this.#note(log, { ...step, kind: 'merged', ...(log.theirs && { theirs: linesOf(log.theirs) }) });
+    const isApart = !includes(arrived, before) || steps.every(({ kind }) => kind !== 'changed' && kind !== 'joined');
+    if (far.length > 0)
+      log.theirs = isApart && includes(ours, log.ours) ? merge(theirs ?? arrived, arrived) : undefined;
+    const lines = linesOf(log.ours);
+    const isLate = JSON.stringify(lines) !== JSON.stringify(steps.at(-1)?.lines);
+    const sides = { ...(log.theirs && { theirs: linesOf(log.theirs) }), ...(isLate && { ours: lines }) };
+    this.#note(log, { ...step, kind: 'merged', ...sides });
   }
 
   /** If a split has too many changes, the last one stands for all that do not fit. */
-  #note(log: SplitLog, step: Pick<LoggedStep, 'kind' | 'theirs' | 'isUnseen'>): void {
+  #note(log: SplitLog, step: Pick<LoggedStep, 'kind' | 'ours' | 'theirs' | 'isUnseen'>): void {
     const { steps, since, cart } = log;
     if (step.kind === 'changed' && steps.length >= most.steps - lastSteps) steps.pop();
     // The wall clock outlasts a reload, but it may be set back.

@@ -30,6 +30,8 @@ export const stepFields = {
   lines,
   /** The cart of the other side as it arrived, unless another tab had merged it before. */
   theirs: v.optional(lines),
+  /** At the merge: the cart of the recording tab's side, if changes of that side have arrived only after the heal. */
+  ours: v.optional(lines),
 };
 
 const step = v.object({

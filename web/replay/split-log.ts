@@ -31,6 +31,8 @@ const logSchema = v.object({
   steps: v.array(v.object({ ...stepFields, messages: v.array(v.strictTuple([v.string(), v.string()])) })),
   /** The cart of the last step. */
   cart,
+  /** The cart of this side; undefined until a version has arrived after the heal. */
+  ours: v.optional(cart),
   /** The other side's cart, as far as it has arrived. */
   theirs: v.optional(cart),
 });

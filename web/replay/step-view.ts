@@ -126,7 +126,7 @@ function changeOf(before: Lines, after: Lines, own: string): string {
     : msg(str`${own}’s side removes ${name}.`);
 }
 
-function cartsOf(recording: SplitRecording, { kind, lines }: RecordedStep, at: number): ShownCart[] {
+function cartsOf(recording: SplitRecording, { kind, lines, ours }: RecordedStep, at: number): ShownCart[] {
   const { steps } = recording;
   const own = recorderOf(recording);
   const [first = noStep] = steps;
@@ -136,8 +136,8 @@ function cartsOf(recording: SplitRecording, { kind, lines }: RecordedStep, at: n
     all.map((line) => ({ ...line, isNew: since !== undefined && quantityOf(since, line.item) !== line.quantity }));
   if (kind === 'together') return [{ title: msg('The shared cart'), lines: marked(lines, undefined) }];
   if (kind === 'merged') {
-    const ours = steps[at - 1]?.lines ?? [];
-    return [{ title: msg('The merged cart'), lines: mergedLines(lines, ours, first.lines, own) }];
+    const here = ours ?? steps[at - 1]?.lines ?? [];
+    return [{ title: msg('The merged cart'), lines: mergedLines(lines, here, first.lines, own) }];
   }
   const near = { title: titleOf(recording, false, at), lines: marked(lines, first.lines) };
   const title = titleOf(recording, true, at);
@@ -148,7 +148,7 @@ function cartsOf(recording: SplitRecording, { kind, lines }: RecordedStep, at: n
   return [near, { title, lines: undefined, remark: msg(str`${own} cannot see this cart now.`) }];
 }
 
-/** `ours`: the recording tab's cart before the merge; `first`: its cart when the recording began. */
+/** `ours`: the cart of the recording tab's side before the merge; `first`: that tab's cart when the recording began. */
 function mergedLines(merged: Lines, ours: Lines, first: Lines, own: string): ShownLine[] {
   const here = changedItems(first, ours);
   const there = changedItems(ours, merged);

@@ -10,6 +10,7 @@ import { endsWrites } from '../state/health.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { nodeLabel } from '../theme/node-label.ts';
+import { withWholeOptions } from '../theme/options.ts';
 import { ago } from '../words/words.ts';
 
 /** `follow` is called when a link is clicked, before the browser follows it. */
@@ -48,7 +49,9 @@ function named(message: string, { view, names, room }: OpenSession, follow: (eve
     html`<a href=${invitationTo({ page: 'ring', room, ...route })} @click=${follow}>${content}</a>`;
   return message.split(keys).map((part, at) => {
     if (at % 2 === 1) return link({ key: String(JSON.parse(part)), show: 'key' }, part);
-    return parts(part).map((word) => (members.has(word) ? link({ node: word }, nodeLabel(names(word))) : word));
+    return parts(part).map((word) =>
+      members.has(word) ? link({ node: word }, nodeLabel(names(word))) : withWholeOptions(word),
+    );
   });
 }
 

@@ -3,10 +3,13 @@ import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
 import { isLoopback, qrCode, qrStyles } from '../room-parts/qr-code.ts';
 import { icon } from '../theme/icons.ts';
+import { withWholeOptions } from '../theme/options.ts';
 import { base, controls } from '../theme/shared.ts';
 import { announce } from './announce.ts';
 
 const copiedMs = 2000;
+
+const startCommand = html`<span class="mono">${withWholeOptions('HOST=0.0.0.0 npm start -- --https')}</span>`;
 
 export class Invite extends LitElement {
   static override properties = {
@@ -109,7 +112,7 @@ export class Invite extends LitElement {
                 ${isHereOnly ? nothing : qrCode(link, msg('QR code of the link'))}
                 <p class="mono link" data-testid="invite-link">${link}</p>
                 <div class="row narrow">${ways}</div>
-                ${isHereOnly ? html`<p class="notice warn small">${msg(html`Only this computer can open the link. To let other devices join, start the server with <span class="mono">HOST=0.0.0.0 npm start -- --https</span>.`)}</p>` : nothing}
+                ${isHereOnly ? html`<p class="notice warn small">${msg(html`Only this computer can open the link. To let other devices join, start the server with ${startCommand}.`)}</p>` : nothing}
                 ${
                   this.replace
                     ? html`<details>

@@ -1,6 +1,6 @@
 /**
- * The status line: this tab's name, one short sentence about the room, and the invitation. Invariant: its height never changes. Alarms
- * and all other facts are in its details, which open over the page.
+ * The status line: this tab's name, one short sentence about the room, and the invitation. Invariant: the sentence can be read whole,
+ * and the line grows only if it must for that. Alarms and all other facts are in its details, which open over the page.
  *
  * Slots: `note` follows the sentence, `action` stands beside it, `invite` ends the line, and the default slot is part of the details.
  */

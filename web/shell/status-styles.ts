@@ -2,12 +2,12 @@
 import { css } from 'lit';
 
 export const statusStyles = css`
-  .status { position: relative; display: flex; align-items: center; gap: 16px; block-size: max(48px, 3rem); border-block: 1px solid var(--line); }
+  .status { position: relative; display: flex; align-items: center; gap: 16px; min-block-size: max(48px, 3rem); border-block: 1px solid var(--line); }
   .line { position: relative; display: flex; align-items: center; gap: 12px; flex: 1; min-inline-size: 0; }
   .line > button { flex: none; }
   details { min-inline-size: 0; }
   .dropdown > summary { padding-inline: 8px; }
-  .said { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; font-size: 0.9375rem; line-height: 1.25; overflow-wrap: anywhere; }
+  .said { font-size: 0.9375rem; line-height: 1.25; overflow-wrap: anywhere; }
   summary[data-level='degraded'] { color: var(--warn); }
   summary[data-level='bad'] { color: var(--bad); }
   .note, ::slotted([slot='note']) { color: var(--ink-soft); }
@@ -35,7 +35,7 @@ export const statusStyles = css`
   @media (max-width: 43.75em) {
     .status, .line { gap: 4px; }
     .dropdown > summary { gap: 6px; padding-inline: 4px 0; }
-    .said { -webkit-line-clamp: 3; font-size: 0.8125rem; line-height: 1.12; }
+    .said { font-size: 0.8125rem; line-height: 1.12; }
     .note, ::slotted([slot='note']) { display: block; }
     .note::before, ::slotted([slot='note'])::before { content: none; }
     .alarms { padding: 4px; }

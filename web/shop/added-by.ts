@@ -43,6 +43,24 @@ export function quantityOf(cart: AddWinsMap, item: string, node?: NodeId): numbe
   return addWinsMap.entries({ entries: [[item, shares]], seen: cart.seen })[0]?.quantity ?? 0;
 }
 
+/** The cart with the additions that some nodes have made in a later one, as if no other node had changed it. */
+export function withAdditions(cart: AddWinsMap, later: AddWinsMap, isTheirs: (node: NodeId) => boolean): AddWinsMap {
+  const nodes = editorsOf(later, [cart]).filter(isTheirs);
+  const isNew = (item: string, [tag]: readonly [string, unknown]): boolean => {
+    const node = nodeOfEditor(tag);
+    return nodes.includes(node) && quantityOf(later, item, node) > quantityOf(cart, item, node);
+  };
+  const items = new Set([...cart.entries, ...later.entries].map(([item]) => item));
+  const entries = [...items].map((item) => {
+    const kept = sharesOf(cart, item).filter((share) => !isNew(item, share));
+    return [item, [...kept, ...sharesOf(later, item).filter((share) => isNew(item, share))]] as const;
+  });
+  const news = later.seen.filter(([editor]) => nodes.includes(nodeOfEditor(editor)));
+  const { seen } = addWinsMap.merge(cart, { entries: [], seen: news });
+  // A merge sorts the entries.
+  return addWinsMap.merge(addWinsMap.emptyMap(), { entries, seen });
+}
+
 /** Whether the cart has all changes of the other one. */
 export const includes = (cart: AddWinsMap, other: AddWinsMap): boolean =>
   JSON.stringify(addWinsMap.merge(cart, other)) === JSON.stringify(cart);

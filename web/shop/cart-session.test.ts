@@ -96,15 +96,6 @@ describe('a cart', () => {
     expect(cart.state.save.state).toBe('sending');
   });
 
-  test('keeps what it did when an older version arrives late', async () => {
-    const { cart, store } = await openCart({ values: { [key]: [lemons] } });
-    cart.remove('lemon');
-    await settled();
-    await store.put(key, lemons);
-    await settled();
-    expect(cart.state.lines).toEqual([]);
-  });
-
   test('asks the replicas when its tab is shown again, if the tab was hidden before', async () => {
     const { cart, store } = await openCart({
       members: [{ status: 'up' }, { status: 'up' }, { status: 'unreachable' }],

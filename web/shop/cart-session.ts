@@ -1,13 +1,10 @@
 /**
- * One cart of the store, as this tab edits it. Invariant: `local` only grows, because it joins everything that this tab has read and
- * done. So an edit is painted at once, and no late answer takes it back.
- *
- * Because carts merge, edits need no queue: each save joins the store's versions with `local`. Saves run one at a time; edits made
- * meanwhile go with the next one.
+ * One cart of the store, as this tab edits it. An edit is painted at once (shown-cart.ts). Each save joins the store's versions with the
+ * shown cart. Saves run one at a time; edits made meanwhile go with the next one.
  *
  * Siblings are written back as one version. All tabs that show the cart hear of siblings at about the same time, and two that wrote at
- * once would make siblings again. So visible tabs take turns, in the order of their ids, and the write of the first one leaves the
- * others nothing to do. Any edit writes back, too.
+ * once would make siblings again. So the tabs that show the shop take turns, in the order of their ids, and the write of the first one
+ * leaves the others nothing to do. Any edit writes back, too.
  */
 
 import type { KeyValues } from '../../src/bindings/watched-key.ts';
@@ -26,10 +23,11 @@ import { isExtra } from '../state/extra-copy.ts';
 import { crowdSize } from '../state/reachability.ts';
 import { outlastSlowDisk } from '../state/slow-disk.ts';
 import { Absences, hasSilentMember } from './absences.ts';
-import { addersOf, includes, undoTag } from './added-by.ts';
+import { addersOf, includes, quantityOf, undoTag } from './added-by.ts';
 import { Meeting, type Split } from './meeting.ts';
 import { linesOf, type MergeView, mergeView } from './merge-view.ts';
 import { type AskedReplica, everywhere, type Saved } from './receipt-chips.ts';
+import { type Change, ShownCart } from './shown-cart.ts';
 
 const { add, emptyMap, entries, isAddWinsMap, merge, remove, setQuantity } = addWinsMap;
 
@@ -65,6 +63,8 @@ export interface CartState {
   readonly removed: Line | undefined;
   /** The last changes by other tabs: present quantities, 0 if the item is gone. */
   readonly heard: readonly Line[];
+  /** Whether the last change of the cart was no edit, but a restore, a delete or the choice of one version. */
+  readonly isReplaced: boolean;
 }
 
 interface CartCut {
@@ -108,6 +108,7 @@ export class CartSession {
     foreign: 0,
     removed: undefined,
     heard: [],
+    isReplaced: false,
   };
   readonly key: string;
   /** Whether the user has edited the cart in this session. A merge is saved too, but is no edit. */
@@ -121,14 +122,15 @@ export class CartSession {
   readonly #split: () => Split | undefined;
   readonly #meeting = new Meeting();
   readonly #absences = new Absences();
-  #local: AddWinsMap = emptyMap();
-  /** The cart of the last save that has a receipt. */
+  readonly #shown = new ShownCart();
+  /** The shown cart at the last save. */
   #written: AddWinsMap = emptyMap();
   #unsaved = 0;
   #siblings = 0;
   #heard: unknown;
   /** Until when, on the clock of `performance.now()`, versions may come from tabs that were out of reach. */
   #apartUntil = 0;
+  #isInView = true;
   #saving = false;
   #isComparing = false;
   #writeBack: ReturnType<typeof setTimeout> | undefined;
@@ -156,32 +158,44 @@ export class CartSession {
       this.#apartUntil = Number.POSITIVE_INFINITY;
     }
     store.addEventListener('membership', this.#notice);
-    document.addEventListener('visibilitychange', this.#inspectSoon);
+    document.addEventListener('visibilitychange', this.#resume);
+  }
+
+  /** The store's cart with this tab's unsaved edits. */
+  get cart(): AddWinsMap {
+    return this.#shown.cart;
+  }
+
+  /** Whether the page shows the shop. If not, it leaves siblings as they are, so that the inspector can show them ([DEMO-2]). */
+  set isInView(isInView: boolean) {
+    this.#isInView = isInView;
+    this.#planWriteBack();
   }
 
   /** Adds, or takes away if negative. Changes that other tabs make meanwhile count as well. Never exceeds the largest quantity. */
   add(item: string, quantity = 1): void {
-    const now = this.state.lines.find((line) => line.item === item)?.quantity ?? 0;
-    const more = Math.min(quantity, Math.max(0, mostOfOne - now));
-    if (more !== 0) this.#edit(add(this.#local, item, more, this.#tag()));
+    const moreIn = (cart: AddWinsMap): number => Math.min(quantity, Math.max(0, mostOfOne - quantityOf(cart, item)));
+    if (moreIn(this.cart) === 0) return;
+    const tag = this.#tag();
+    this.#edit((cart) => (moreIn(cart) === 0 ? cart : add(cart, item, moreIn(cart), tag)));
   }
 
   /** Sets a typed quantity in place of the one that this tab shows. */
   setQuantity(item: string, quantity: number): void {
     if (quantity <= 0) this.remove(item);
-    else this.#edit(setQuantity(this.#local, item, quantity, this.#tag()));
+    else this.#type({ item, quantity }, this.#tag());
   }
 
   remove(item: string): void {
     const removed = this.state.lines.find((line) => line.item === item);
-    this.#edit(remove(this.#local, item));
+    this.#edit((cart) => remove(cart, item));
     this.#set({ removed });
   }
 
   undoRemove(): void {
     const { removed } = this.state;
     // If two tabs undo the removal, the quantity must not double.
-    if (removed) this.#edit(setQuantity(this.#local, removed.item, removed.quantity, undoTag(this.#undoTag())));
+    if (removed) this.#type(removed, undoTag(this.#undoTag()));
   }
 
   retry(): void {
@@ -199,28 +213,33 @@ export class CartSession {
     this.#isComparing = true;
     const states = await this.#store.inspect(this.key, { values: true }).catch(() => undefined);
     this.#isComparing = false;
-    if (this.state.cut !== cut || !states?.every((state) => agrees(state, this.#local))) return;
+    if (this.state.cut !== cut || !states?.every((state) => agrees(state, this.cart))) return;
     // If no tab has shopped during the cut, the cut explains no later merge.
-    if (cut.before && includes(cut.before, this.#local)) this.#apartUntil = 0;
+    if (cut.before && includes(cut.before, this.cart)) this.#apartUntil = 0;
     this.#set({ cut: { ...cut, isSynced: true } });
   }
 
   dispose(): void {
     this.#closing.abort();
     this.#store.removeEventListener('membership', this.#notice);
-    document.removeEventListener('visibilitychange', this.#inspectSoon);
+    document.removeEventListener('visibilitychange', this.#resume);
     clearTimeout(this.#writeBack);
     clearTimeout(this.#inspection);
     clearTimeout(this.#asking);
   }
 
-  #edit(cart: AddWinsMap): void {
+  #type({ item, quantity }: Line, tag: string): void {
+    this.#edit((cart) => setQuantity(cart, item, quantity, tag));
+  }
+
+  #edit(change: Change): void {
     this.isEdited = true;
-    this.#local = cart;
+    this.#shown.click(change);
+    const { cart } = this;
     this.#meeting.had(cart);
     this.#unsaved += 1;
     const cut = this.state.cut?.isOver === false ? ({ ...this.state.cut, isEdited: true } as const) : undefined;
-    this.#set({ lines: entries(cart), adders: addersOf(cart), heard: [], cut, showsMerge: false });
+    this.#set({ lines: entries(cart), adders: addersOf(cart), heard: [], isReplaced: false, cut, showsMerge: false });
     void this.#save();
   }
 
@@ -235,25 +254,38 @@ export class CartSession {
     const unreadable = state === 'failed' ? 1 : 0;
     const carts = values.filter(isAddWinsMap);
     this.#siblings = values.length;
-    const merged = this.#mergeOf(carts);
-    this.#local = carts.reduce(merge, this.#local);
-    this.#meeting.had(this.#local);
-    const lines = entries(this.#local);
+    const isReplaced = this.#shown.isReplacedBy(carts);
+    const merged = isReplaced ? undefined : this.#mergeOf(carts);
+    this.#shown.read(carts, quorum === 'under' && !isReplaced);
+    if (isReplaced) this.#meeting.forget();
+    this.#meeting.had(this.cart);
+    const lines = entries(this.cart);
     const heard = this.state.read ? changedLines(this.state.lines, lines) : [];
     this.#set({
       lines,
-      adders: addersOf(this.#local),
-      ...(heard.length > 0 ? { heard } : {}),
+      adders: addersOf(this.cart),
+      ...(heard.length > 0 ? { heard, isReplaced: false } : {}),
       read: true,
       isKnown,
       isAsking: this.state.isAsking && !isKnown,
       foreign: values.length - carts.length + unreadable,
-      ...merged,
+      ...(isReplaced ? this.#afterReplacement() : merged),
     });
     if (this.state.isAsking) this.#asking ??= setTimeout(() => this.#set({ isAsking: false }), askingMs);
+    this.#resume();
+  }
+
+  /** The last merge, and the receipt of a change that is gone, say nothing about the cart that has replaced them. */
+  #afterReplacement(): Partial<CartState> {
+    const isGone = this.state.save.state === 'saved' && !includes(this.cart, this.#written);
+    const receipt = isGone && ({ save: { state: 'none' }, waiting: 0 } as const);
+    return { isReplaced: true, heard: [], removed: undefined, merged: undefined, showsMerge: false, ...receipt };
+  }
+
+  readonly #resume = (): void => {
     this.#planWriteBack();
     this.#inspectSoon();
-  }
+  };
 
   /** Undefined if the versions bring no merge that is news. Clicks at the same time do not replace the explanation that the user is reading. */
   #mergeOf(carts: readonly AddWinsMap[]): Pick<CartState, 'merged' | 'showsMerge'> | undefined {
@@ -266,20 +298,15 @@ export class CartSession {
     const isSealed = split
       ? !this.#store.view().links.some(crosses)
       : carts.length > 1 && !this.#absences.isAnyBack(this.#store.view());
-    const met = this.#meeting.hear(this.#local, carts, isSealed);
+    const met = this.#meeting.hear(this.cart, carts, isSealed);
     const merged = met && (met.apart || !this.state.showsMerge) ? mergeView(met) : undefined;
     return merged && { merged, showsMerge: merged.apart };
   }
 
   #planWriteBack(): void {
     clearTimeout(this.#writeBack);
-    if (this.#siblings < 2 || document.hidden) return;
-    this.#writeBack = setTimeout(
-      () => {
-        if (this.#siblings > 1 && !document.hidden) void this.#save();
-      },
-      writeBackMs.first + this.#before() * writeBackMs.each,
-    );
+    if (this.#siblings < 2 || document.hidden || !this.#isInView) return;
+    this.#writeBack = setTimeout(() => void this.#save(), writeBackMs.first + this.#before() * writeBackMs.each);
   }
 
   /** How many other tabs may show the cart and write back before this one. */
@@ -302,9 +329,7 @@ export class CartSession {
       this.#unsaved = 0;
       this.#set({ save: { state: 'sending' } });
       try {
-        const cart = this.#local;
         const receipt = await this.#write();
-        this.#written = cart;
         const primaries = this.#primaries();
         const self = this.#store.view().self.id;
         this.#saved({ receipt, self, primaries, owners: primaries.length, replicas: undefined }, edits);
@@ -321,19 +346,22 @@ export class CartSession {
 
   /** Replaces all versions, also those that are not carts. */
   async #write(): Promise<Receipt> {
+    let write: ReturnType<ShownCart['toWrite']> | undefined;
     const merged = (siblings: readonly unknown[]): AddWinsMap => {
       const carts = siblings.filter(isAddWinsMap);
       // A save that is under way at a heal may replace the other side's version before the watch shows it.
       const found = this.#mergeOf(carts);
       if (found?.merged?.apart) this.#set(found);
-      return carts.reduce(merge, this.#local);
+      this.#written = this.cart;
+      write = this.#shown.toWrite(carts);
+      return write.cart;
     };
-    try {
-      return await this.#store.update(this.key, merged);
-    } catch (error) {
+    const receipt = await this.#store.update(this.key, merged).catch((error: unknown) => {
       if (!(error instanceof DecodeError)) throw error;
       return this.#store.put(this.key, merged(error.values), { context: error.context });
-    }
+    });
+    write?.saved();
+    return receipt;
   }
 
   #saved(saved: Saved, edits: number): void {
@@ -357,7 +385,7 @@ export class CartSession {
     // For some seconds after a heal, the other side may count as silent.
     const isHealing = cut !== undefined && !cut.isSynced && performance.now() < this.#apartUntil;
     if (isApart && this.#apartUntil !== Number.POSITIVE_INFINITY && !isHealing)
-      this.#meeting.part({ isCut: false, before: this.#local, wasLost: this.#absences.wasLost });
+      this.#meeting.part({ isCut: false, before: this.cart, wasLost: this.#absences.wasLost });
     this.#noticeCut(view);
     if (isApart) this.#apartUntil = Number.POSITIVE_INFINITY;
     else if (this.#apartUntil === Number.POSITIVE_INFINITY) this.#apartUntil = performance.now() + meetingMs;
@@ -374,7 +402,7 @@ export class CartSession {
     if (peers.length === 0 || wasCut) return;
     // A page that was loaded during the cut has never heard the other side.
     const hasMet = view.members.some(({ id, heardMsAgo }) => peers.includes(id) && heardMsAgo !== undefined);
-    const before = read && hasMet ? this.#local : undefined;
+    const before = read && hasMet ? this.cart : undefined;
     this.#meeting.part({ isCut: true, before, split: this.#split() });
     this.#set({ cut: { before, isOver: false }, merged: undefined, showsMerge: false });
   }

@@ -10,12 +10,12 @@ import { announce } from '../shell/announce.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
 import type { Names } from '../words/animals.ts';
-import { count, listed, price } from '../words/words.ts';
+import { count, price } from '../words/words.ts';
 import { type CartSession, type CartState, currentMerge, type Line, mostOfOne } from './cart-session.ts';
 import { cartStyles } from './cart-styles.ts';
 import { reasonStyles, reasons } from './merge-diamond.ts';
 import { itemCount, mergedLines } from './merge-view.ts';
-import { briefChanges, mergeNews } from './merge-words.ts';
+import { addedBy, briefChanges, mergeNews } from './merge-words.ts';
 import { picture, pictureStyles } from './pictures.ts';
 import { productOf } from './products.ts';
 import { failedSave, receiptText } from './receipt.ts';
@@ -113,6 +113,7 @@ export class Cart extends LitElement {
     if (receipt !== this.#told && receipt !== '') announce(this, `${receipt}.`, 'receipt');
     this.#told = receipt;
     if (state.merged && changed.get('state')?.merged !== state.merged) announce(this, mergeNews(state.merged), 'merge');
+    if (state.isReplaced && !changed.get('state')?.isReplaced) announce(this, replacedText(), 'others');
     if (state.heard.length > 0 && changed.get('state')?.heard !== state.heard) {
       announce(this, heardText(state.heard), 'others');
       this.#highlight(state.heard);
@@ -131,10 +132,8 @@ export class Cart extends LitElement {
   /** The line's price; for a merged line, or one that a named tab has added, who changed it. */
   #about({ item, quantity }: Line, merged: string | undefined) {
     if (merged !== undefined) return html`<strong>${msg('merged')}</strong> · ${merged}`;
-    const adders = (this.state?.adders.get(item) ?? []).map((node) => this.names?.(node));
-    // Animals are left out. A helper is named, because its items leave with it.
-    const names = adders.flatMap((name) => (name?.isTyped || name?.note ? [name.name] : []));
-    return names.length > 0 ? msg(str`added by ${listed(names)}`) : price(productOf(item).price * quantity);
+    const adders = (this.state?.adders.get(item) ?? []).flatMap((node) => this.names?.(node) ?? []);
+    return addedBy(adders) ?? price(productOf(item).price * quantity);
   }
 
   protected override render() {
@@ -171,6 +170,7 @@ export class Cart extends LitElement {
             : nothing
         }
         ${gone.length > 0 ? html`<p class="notice" data-testid="gone">${heardText(gone)}</p>` : nothing}
+        ${state.isReplaced ? html`<p class="notice" data-testid="replaced">${replacedText()}</p>` : nothing}
         ${state.foreign > 0 ? html`<p class="notice warn">${msg(str`Part of this cart cannot be read and is left out: ${count(state.foreign, 'version')}.`)}</p>` : nothing}
         ${sumOf(lines)}
         ${merged && state.showsMerge ? reasons(merged) : nothing}
@@ -221,6 +221,8 @@ function sumOf(lines: readonly Line[]) {
     <strong data-testid="total">${price(cents)}</strong>
   </p>`;
 }
+
+const replacedText = (): string => msg('The stored cart was replaced, for example by a restore.');
 
 /** "In another tab: 3 Lemons; Honey removed." */
 function heardText(heard: readonly Line[]): string {

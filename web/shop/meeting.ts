@@ -59,6 +59,12 @@ export class Meeting {
     if (!last || !includes(last, cart)) this.#past = [...this.#past.slice(1 - mostPast), cart];
   }
 
+  /** The cart was replaced, as by a restore, so no side continues the carts that this tab has had. */
+  forget(): void {
+    this.#past = [];
+    this.#sides = [];
+  }
+
   /** Tabs have gone out of reach; undefined: they have been back for so long that all their versions have arrived. */
   part(parting: Parting | undefined): void {
     this.#parting = parting;

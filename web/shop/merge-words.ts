@@ -1,7 +1,7 @@
 /** A merge in words: one sentence on why each line has its quantity, and a few words for the cart's own lines. */
 import { msg, str } from '@lit/localize';
 import { sideLetter } from '../state/network-partition.ts';
-import type { Names } from '../words/animals.ts';
+import type { Names, NodeName } from '../words/animals.ts';
 import { count, listed } from '../words/words.ts';
 import { type Act, itemCount, type MergeLine, type MergeView } from './merge-view.ts';
 
@@ -94,6 +94,12 @@ export function mergeNews({ sides, result, apart }: MergeView): string {
     ? msg(str`This cart was changed in ${places} places while disconnected.`)
     : msg(str`This cart was changed in ${places} places independently.`);
   return `${changed} ${msg(str`The changes are now combined: ${count(itemCount(result), 'item')}.`)}`;
+}
+
+/** Names all tabs that have added an item, unless all are animals. A helper is worth naming, because its items leave with it. */
+export function addedBy(adders: readonly NodeName[]): string | undefined {
+  const names = adders.map(({ name }) => name);
+  return adders.some(({ isTyped, note }) => isTyped || note) ? msg(str`added by ${listed(names)}`) : undefined;
 }
 
 /** A line of the cart has room for this many changes. */

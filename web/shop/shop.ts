@@ -1,4 +1,7 @@
-/** The first screen: what Tabring is, the live ring, the shop and the cart. It renders from the session and the cart's state alone. */
+/**
+ * The first screen: what Tabring is, the live ring, the shop and the cart. It renders from the session and the cart's state alone. The
+ * event `cart-saving` has the cart with the clicks that are being saved.
+ */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
@@ -50,6 +53,7 @@ export class Shop extends LitElement {
     const before = changed.get('session');
     const isOther = changed.has('cart') || (changed.has('session') && before?.store !== this.session?.store);
     if (this.session && (isOther || !this.#cart)) this.#open(this.session);
+    if (this.#cart && (isOther || changed.has('hidden'))) this.#cart.isInView = !this.hidden;
     // The controller follows another cart from this update on.
     if (!isOther) this.#cart?.hear(this.#versions);
     if (changed.has('session')) void this.#cart?.compare();
@@ -59,6 +63,8 @@ export class Shop extends LitElement {
     this.#close();
     const changed = (): void => {
       this.#shopping?.follow();
+      if (this.#cart?.state.save.state === 'sending')
+        this.dispatchEvent(new CustomEvent('cart-saving', { detail: this.#cart.cart }));
       if (this.#isUsed) this.dispatchEvent(new Event('cart-used'));
       this.requestUpdate();
     };

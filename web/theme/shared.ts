@@ -17,6 +17,7 @@ export const base = css`
   a { color: var(--accent); text-underline-offset: 0.2em; }
   .soft { color: var(--ink-soft); }
   .small { font-size: 0.875rem; }
+  .unbroken { white-space: nowrap; }
   .mono { font-family: var(--mono); font-size: 0.8125rem; overflow-wrap: anywhere; }
   .card {
     padding: 24px;
