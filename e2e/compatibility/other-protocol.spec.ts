@@ -112,3 +112,20 @@ test(`[SIG-47] a new tab keeps saving beside a server of ${lastRelease}, says th
   await openList(guest, addressOf(server, 'this'), place);
   await expect.poll(itemsIn(guest)).toEqual({ ...itemsOf(3, 'before '), ...itemsOf(3, 'after ') });
 });
+
+test(`[ID-11] a new tab beside an open tab of ${lastRelease} has that tab's data at once, and its later writes`, {
+  tag: '@ci',
+}, async ({ ring, deployment }) => {
+  await using server = await deployment.serve(lastRelease);
+  const laptop = await ring.newContext();
+  const [old, fresh] = [await laptop.newPage(), await laptop.newPage()];
+  const [before, later] = [itemsOf(3, 'before '), itemsOf(3, 'later ')];
+  await openList(old, addressOf(server, lastRelease), { room: 'kitchen' });
+  await setAll(old, before);
+  await old.evaluate(() => tabring.put('theme', 'dark'));
+
+  expect(await openList(fresh, addressOf(server, 'this'), { room: 'kitchen' })).toBe(3);
+  expect(await fresh.evaluate(async () => (await tabring.get('theme')).values)).toEqual(['dark']);
+  await setAll(old, later);
+  await expect.poll(itemsIn(fresh), { timeout: 30_000 }).toEqual({ ...before, ...later });
+});

@@ -4,6 +4,9 @@
  */
 import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { protocol } from '../../wire/version.ts';
+
+const ofThisProtocol = ` protocol ${protocol}`;
 
 const channelOf = (node: NodeId): BroadcastChannel | undefined =>
   globalThis.BroadcastChannel ? new BroadcastChannel(`tabring/roll-call/${node}`) : undefined;
@@ -22,7 +25,7 @@ export function answerRollCalls(node: NodeId, keyCommits = (): number => 0): () 
     globalThis.document?.addEventListener(type, follow, { signal: ended.signal });
   channel?.addEventListener('message', ({ data }) => {
     if (data !== 'call' || isFrozen) return;
-    channel.postMessage(`revision ${openedAt} ${keyCommits()}`);
+    channel.postMessage(`revision ${openedAt} ${keyCommits()}${ofThisProtocol}`);
   });
   return () => {
     ended.abort();
@@ -42,5 +45,6 @@ export async function revisionOf(node: NodeId, answerMs: number): Promise<string
   return withTimeout(answerMs, answer, () => undefined).finally(() => channel?.close());
 }
 
+/** A tab of another protocol gets no link, so it counts as frozen, and this tab reads its database. */
 export const isRunning = async (node: NodeId, answerMs: number): Promise<boolean> =>
-  (await revisionOf(node, answerMs)) !== undefined;
+  (await revisionOf(node, answerMs))?.endsWith(ofThisProtocol) ?? false;
