@@ -45,7 +45,7 @@ const traces = (page: Page): Promise<string[]> =>
     const databases = (await indexedDB.databases()).map(({ name = '' }) => name);
     const all = [...databases, ...records.map(String), ...Object.keys(localStorage), ...Object.keys(sessionStorage)];
     return [...all, location.hash].filter(
-      (name) => !/^(tabring\/(profile|places|zone|secret|had-room|logged-out\/\w{8}))?$/.test(name),
+      (name) => !/^(tabring\/(profile|places|reserve|zone|secret|had-room|logged-out\/\w{8}))?$/.test(name),
     );
   });
 

@@ -37,7 +37,7 @@ const inText =
       }
   };
 
-/** These turn 1742 into 9742. The spare would repair an unsynced row, so it is damaged too. */
+/** These turn 1742 into 9742. The sidecar would repair an unsynced row, so it is damaged too. */
 const inValue = inText('1742', 'entries', 'spares');
 const inLongValue = inText('1742', 'values');
 const inKey = inText('bill/rent', 'entries', 'spares');
@@ -108,7 +108,7 @@ test.for([
   ['short', short, inValue],
   ['long', long, inLongValue],
 ] as const)(
-  '[STO-43] [SYNC-18] a reload ends `lost` for a %s last copy, until new damage',
+  '[STO-43] [SYNC-18] the loss of a %s last copy outlasts reloads until it is dismissed, and new damage counts again',
   async ([size, bill, damage]) => {
     const room = `reload of ${size}`;
     for (const note of ['first', 'second']) {
@@ -116,11 +116,15 @@ test.for([
       await before.put('bill/rent', { note, ...bill });
       await before.close();
       await inDatabase(before, damage);
-      for (const lost of [true, undefined]) {
+      for (const visit of ['finds', 'dismisses', 'has forgotten']) {
         await using store = await open(room);
         expect((await store.get('bill/rent')).values).toEqual([]);
         await store.put('other', short);
-        expect(openSync(store).snapshot().lost, `${note} damage`).toBe(lost);
+        const sync = openSync(store);
+        expect(sync.snapshot().lost, `${note} damage, ${visit}`).toBe(visit !== 'has forgotten' || undefined);
+        if (visit !== 'dismisses') continue;
+        await sync.dismissLoss();
+        expect(sync.snapshot().lost).toBeUndefined();
       }
     }
   },

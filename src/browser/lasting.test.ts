@@ -58,6 +58,25 @@ test('[STO-5] a view says how much the page stores and may store', async () => {
   expect(codes(store)).toEqual([]);
 });
 
+test.for([
+  ['a browser without a prompt', undefined, 1],
+  ['Firefox', 'prompt', 0],
+  ['Firefox whose user has agreed', 'granted', 1],
+] as const)(
+  '[STO-47] the first unsynced write asks to keep the data only if that shows no prompt: %s',
+  async ([room, state, times]) => {
+    const persist = vi.spyOn(bucket, 'persist');
+    if (state) {
+      vi.stubGlobal('InternalError', Error);
+      Object.assign(navigator, { permissions: { query: async () => ({ state }) } });
+    }
+    const store = await open(room);
+    expect(persist).not.toHaveBeenCalled();
+    for (const key of ['a', 'b']) await store.put(key, 'value');
+    expect([persist.mock.calls.length, codes(store)]).toEqual([times, []]);
+  },
+);
+
 test('[STO-5] persist asks the browser, and rejects if the store is closed meanwhile', async () => {
   const store = await open(`room ${++rooms}`);
   expect([await store.persist(), codes(store)]).toEqual([false, ['storage-evictable']]);

@@ -16,6 +16,7 @@ import { BorrowingStorage } from '../runtime/borrowing-storage.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
 import { editGuardOf } from './edit-guard.ts';
+import { isFirefox } from './engine.ts';
 import { awaitEviction } from './evictions.ts';
 import { type CopyWatch, watchForCopy } from './identity/copied-profile.ts';
 import { cutNoticesOf } from './identity/cut-notices.ts';
@@ -137,6 +138,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Brows
     copied: copyWatch.copied,
     newZone: copyWatch.newZone,
     bucket,
+    persistsWithoutPrompt,
     copies,
     damage: own.damage,
     remember: rememberAgain,
@@ -177,6 +179,13 @@ async function findNode(options: RoomOptions) {
     if (!given) transport.stop();
     throw error;
   }
+}
+
+/** Only Firefox asks its user, unless the user has agreed before. */
+async function persistsWithoutPrompt(): Promise<boolean> {
+  if (!isFirefox()) return true;
+  const permission = await navigator.permissions?.query({ name: 'persistent-storage' }).catch(() => undefined);
+  return permission?.state === 'granted';
 }
 
 const exposeFaults = (detail: FaultPort): void =>

@@ -83,7 +83,7 @@ function fillDisk(): { mockRestore(): void } {
   return { mockRestore: () => spies.forEach((spy) => void spy.mockRestore()) };
 }
 
-test('[STO-30] on a full disk, a node shows its data, and refuses writes until there is space', async () => {
+test('[STO-30] [STO-45] on a full disk, a node shows its data, and refuses writes until there is space', async () => {
   const { options } = await closedIn('full');
   const filling = fillDisk();
   await using store = await openStore(options);
@@ -93,6 +93,7 @@ test('[STO-30] on a full disk, a node shows its data, and refuses writes until t
     code: 'storage',
     reason: 'full',
   });
+  await expect(store.delete('k', { context })).rejects.toThrow('no space left even for that');
   filling.mockRestore();
   await store.put('k', Uint8Array.of(3), { context });
   expect((await store.get('k')).values).toEqual([Uint8Array.of(3)]);

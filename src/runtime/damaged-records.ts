@@ -14,8 +14,10 @@ type Lost = (records: number) => void;
 /** The damage that a storage has found by its checksums since its opening, also in values and notes ([STO-43]). */
 export interface FoundDamage {
   readonly count: number;
-  /** Whether it may have cost the last copy of a write. */
+  /** Whether it may have cost the last copy of a write, also in an earlier opening, and the user has yet to dismiss that. */
   readonly hasCostUnsynced: boolean;
+  /** Forgets `count` at once, and resolves when the disk knows too. Never rejects. */
+  dismiss(): Promise<void>;
   onFound(listener: () => void): void;
 }
 

@@ -243,6 +243,13 @@ export class DriverDisk {
     if (count > 0 && !this.#isClosed()) this.#alarms.raise('records-lost', `${count} ${damaged}`);
   };
 
+  /** The user knows of all losses so far ([SYNC-18]). */
+  async dismissLoss(): Promise<void> {
+    this.#damaged = 0;
+    this.#alarms.clear('records-lost', 'storage-cleared');
+    await this.#handlers.damage?.dismiss();
+  }
+
   /** Until the node starts, only lists are read. */
   showBefore(lateStart: LateStart, stored: Stored): void {
     this.#early = { lateStart, stored };

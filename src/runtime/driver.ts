@@ -410,6 +410,10 @@ export class Driver {
     return this.#disk.isCommitting;
   }
 
+  dismissLoss(): Promise<void> {
+    return this.#disk.dismissLoss();
+  }
+
   readonly alarms = (): readonly Alarm[] => this.#alarms.list();
 
   /** Lets the node write what it has put off, right before `close`. */

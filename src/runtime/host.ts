@@ -132,6 +132,8 @@ export interface StoreHost {
   readonly newZone?: () => string | undefined;
   /** Missing if the storage is not a browser's, or the browser tells nothing about it ([STO-5]). */
   readonly bucket?: Bucket | undefined;
+  /** Whether the bucket's `persist` shows no prompt ([STO-47]). Never rejects. */
+  readonly persistsWithoutPrompt?: () => Promise<boolean>;
   /** Resolves when the page has painted its next frame. Missing unless the node may wait for that ([STO-40]). */
   readonly painted?: (() => Promise<void>) | undefined;
   /** Missing if the storage reports no damage of its own accord. */

@@ -75,6 +75,13 @@ export class Quota {
     return persisted;
   }
 
+  /** Asks on the store's own behalf ([STO-47]). A no is the usual answer, and raises no alarm. */
+  async persistUnasked(): Promise<void> {
+    if (this.#closed.aborted || this.#space?.persisted || !(await this.#askToPersist())) return;
+    if (this.#space !== undefined) this.#space = { ...this.#space, persisted: true };
+    this.#updateAlarms();
+  }
+
   /** If a user has switched storage off, browsers reject: that is a no. */
   async #askToPersist(): Promise<boolean> {
     try {

@@ -157,8 +157,13 @@ export class StoreParts {
       isDiskRefusing: () => this.driver.alarms().some(({ code }) => diskRefusals.includes(code)),
       hasLostData: () => this.driver.alarms().some(({ code }) => diskLosses.includes(code)),
       hasLostUnsynced: () => host.damage?.hasCostUnsynced ?? false,
+      dismissLoss: () => this.driver.dismissLoss(),
       keeperTrouble: () => this.keeperCare?.trouble,
       now: () => deadlines.now(),
+    });
+    const stopAsking = keys.listen(() => {
+      stopAsking();
+      void host.persistsWithoutPrompt?.().then((isQuiet) => (isQuiet ? this.driver.quota.persistUnasked() : undefined));
     });
     const commits = new RecentCommits(this.driver.traces, deadlines);
     this.digests = new DigestExchange(deadlines, host.ports.transport, () => {

@@ -180,7 +180,9 @@ test('[APP-4] the menu invites, saves a backup, and takes a pasted invitation, a
   });
 
   await test.step('the installation asks for lasting storage, and a backup has the items', async () => {
-    expect(await page.evaluate('globalThis.hasAsked')).toBeUndefined();
+    // The store has asked at its first write.
+    expect(await page.evaluate('globalThis.hasAsked')).toBe(true);
+    await page.evaluate('delete globalThis.hasAsked');
     await page.evaluate(() => dispatchEvent(new Event('appinstalled')));
     await page.waitForFunction('globalThis.hasAsked');
     const [download] = await Promise.all([page.waitForEvent('download'), choose(page, 'Save a backup')]);

@@ -263,6 +263,7 @@ export class Badge extends RoomElement implements BadgeElement {
   #actionOf(remedy: Remedy): (() => unknown) | undefined {
     const menu = menuOf(this.store);
     if (remedy === 'reload') return () => this.#newVersion.activate().then(() => this.reloadPage());
+    if (remedy === 'dismissLoss') return () => this.store && openSync(this.store).dismissLoss();
     if (remedy === 'logIn' || remedy === 'tryAgain') return () => this.leavePage(goToLogin);
     if (remedy !== 'openMoved') return menu?.offers(remedy) ? () => menu.choose(remedy) : undefined;
     return () => {

@@ -31,8 +31,8 @@ export const english = {
   roomDeleted: 'This room was deleted on the server. To keep your copy, save a backup and open it in a new room.',
   deviceFull: 'This device is running out of space and may not save your changes. Free up some space.',
   stopped: 'This page can no longer save changes. Reload it.',
-  dataLost:
-    'Data on this device was deleted or damaged. Reload the page, and check that your latest changes are there.',
+  dataLost: 'Data on this device was deleted or damaged. Check that your latest changes are there.',
+  dismissLoss: 'I have checked',
   newVersion: 'A new version is ready.',
   outdatedText:
     'This page can no longer save changes to the text. Any text that it hides is safe, and shows after a reload.',

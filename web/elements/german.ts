@@ -35,8 +35,8 @@ export const german: Record<TextName, string> = {
   deviceFull:
     'Auf diesem Gerät wird der Platz knapp, Änderungen werden vielleicht nicht gespeichert. Gib Speicher frei.',
   stopped: 'Diese Seite kann keine Änderungen mehr speichern. Lade sie neu.',
-  dataLost:
-    'Daten auf diesem Gerät wurden gelöscht oder beschädigt. Lade die Seite neu und prüfe, ob deine letzten Änderungen da sind.',
+  dataLost: 'Daten auf diesem Gerät wurden gelöscht oder beschädigt. Prüfe, ob deine letzten Änderungen da sind.',
+  dismissLoss: 'Habe ich geprüft',
   newVersion: 'Neue Version bereit.',
   outdatedText:
     'Diese Seite kann Änderungen am Text nicht mehr speichern. Text, den sie ausblendet, ist sicher und erscheint nach dem Neuladen.',

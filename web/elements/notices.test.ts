@@ -10,7 +10,7 @@ test.each<[Partial<SyncState>, string[]]>([
   [{ replaced: true, reach: 'offline' }, ['serious', 'paste']],
   [{ revoking: true, server: 'login' }, ['serious', 'logIn', 'invite', 'backup']],
   [{ keeper: 'full' }, ['serious', 'space']],
-  [{ lost: true }, ['serious', 'reload']],
+  [{ lost: true }, ['serious', 'dismissLoss', 'reload']],
   [{ branched: true }, ['card', 'branches']],
   [{ reach: 'offline' }, ['line']],
   [{ movedTo }, ['card', 'openMoved']],

@@ -5,7 +5,7 @@ import { type Problem, problemOf } from './sync-words.ts';
 import type { EntryName } from './view.ts';
 
 /** An entry of the menu, or a way in which the badge leaves the page. Each is also the name of its button's text. */
-export type Remedy = EntryName | 'reload' | 'logIn' | 'tryAgain' | 'openMoved';
+export type Remedy = EntryName | 'reload' | 'dismissLoss' | 'logIn' | 'tryAgain' | 'openMoved';
 
 export interface Notice {
   readonly text: TextName;
@@ -68,7 +68,7 @@ export function noticesOf(situation: Situation): Notice[] {
   const isMoot = options?.readOnly && (problem === 'offline' || problem === 'serverDown');
   if (options?.readOnly && !options.secret?.startsWith('sealed.')) notices.push(notice('readOnly', 'card', 'rooms'));
   if (problem && !isMoot) notices.push(problemNotice(problem, state, situation));
-  if (state?.lost && !isClosed) notices.push(notice('dataLost', 'serious', 'reload'));
+  if (state?.lost && !isClosed) notices.push(notice('dataLost', 'serious', 'dismissLoss', 'reload'));
   if (hasConflict) notices.push(notice('conflictNotice', 'card', 'compareTexts'));
   if (hasLostEdit && !isClosed && !options?.readOnly) notices.push(notice('lostEdit', 'card'));
   if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));

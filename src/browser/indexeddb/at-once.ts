@@ -2,10 +2,10 @@
  * Transactions that need their tab no more once its task has ended ([ID-12]). Without `commit`, a browser keeps a transaction open until
  * the tab has taken all answers. In a frozen tab, even one that only reads would then block the database for all tabs.
  */
+import { commitEarly } from './writing.ts';
 
-interface Transaction {
+interface Transaction extends Pick<IDBTransaction, 'mode' | 'commit'> {
   readonly done: Promise<void>;
-  commit(): void;
 }
 
 /**
@@ -21,7 +21,7 @@ export async function atOnce<T extends Transaction, R extends readonly unknown[]
   const answers = Promise.all(ask(transaction));
   // If the transaction has ended already, `commit` throws.
   answers.catch(() => undefined);
-  transaction.commit();
+  commitEarly(transaction);
   // If Firefox cannot deserialize a result, its promise never settles ([STO-14]). All others have by the transaction's end.
   const results = await Promise.race([answers, transaction.done.then(notDeserialized)]);
   await transaction.done;

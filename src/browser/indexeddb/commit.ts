@@ -8,7 +8,7 @@ import type { Entry, Write, WriteBatch } from '../../core/storage.ts';
 import { lastShards } from '../../runtime/last-shards.ts';
 import { checksumOf, withChecksum } from './checksums.ts';
 import type { Log } from './log.ts';
-import { addRecord, divide } from './records.ts';
+import { divide } from './records.ts';
 import { type Row, rowOf, type StoredValue } from './rows.ts';
 import { writeAtOnce } from './writing.ts';
 
@@ -60,7 +60,7 @@ export async function commit(log: Log, change: Change, begun: (transaction: IDBT
   await writeAtOnce(log.database, stores, change.isStrict, (transaction) => {
     begun(transaction);
     change.fill(transaction);
-    for (const [key, rows] of records) addRecord(transaction, key, rows, change.note);
+    for (const [key, rows] of records) log.add(transaction, key, rows, change.note);
   });
   log.damage.note = change.note;
   for (const [key, rows] of records) log.appended(key, rows);

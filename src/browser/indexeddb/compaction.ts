@@ -1,102 +1,131 @@
 /**
- * Merges the log into the pages, so that an opening reads little, and replaced rows take no space ([STO-41]). Each step replaces a few
- * pages in one strict transaction, and the last one also deletes the log. Commits go on meanwhile, and wait for one step at most.
+ * Moves rows from the log into the segments, so that an opening reads little, and replaced rows take no space ([STO-41]). Each step
+ * replaces a few segments in one strict transaction. Commits go on meanwhile, and wait for one step at most.
  *
- * The invariant: the log stays until the pages have all its rows. Applying it to newer pages gives the same rows, so a tab may end after
- * any step. The next compaction does not write those pages again.
+ * The invariant: a row stays in the log until its segment has it, and no longer than the later rows of its key. Applying the log to newer
+ * segments gives the same rows, so a tab may end after any step. The next compaction does not write those segments again.
  */
 import { placeIn } from '../../core/basics/sorted.ts';
-import type { Change } from './commit.ts';
-import { gone, type Log, merge } from './log.ts';
-import { placeOf, type Span, spansOf } from './pages.ts';
-import { addRecord, deleteRecords, divide } from './records.ts';
-import { byKey, hasEntry, type Row } from './rows.ts';
-import { nameOf, type PageKey } from './schema.ts';
+import { gone, type Log, type LogRecord, merge } from './log.ts';
+import { deleteRecords, divide } from './records.ts';
+import { byKey, deletes, hasEntry, type Row } from './rows.ts';
+import { nameOf, type SegmentKey } from './schema.ts';
+import { type Span, spanFor, spansOf } from './segments.ts';
 import { isFull, writeAtOnce } from './writing.ts';
 
-/** The most that one step takes. */
+/** The most that one step takes: segments or records of the log, and rows. */
 interface Budget {
-  readonly spans: number;
+  readonly records: number;
   readonly rows: number;
 }
 
 const budgets = {
-  usual: { spans: 16, rows: 2000 },
-  /** For each record that commits have appended since the last step. So steps are as short as commits, and the log cannot outrun them. */
-  busy: { spans: 2, rows: 400 },
+  /** For each record that commits have appended during the last step. So steps stay short, and the log cannot outrun them. */
+  usual: { records: 8, rows: 500 },
   /** A browser may need space for all that a transaction writes, whatever it deletes. */
-  tight: { spans: 1, rows: 200 },
-  none: { spans: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY },
+  tight: { records: 1, rows: 200 },
+  none: { records: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY },
 };
 
-/** Resolves when the next step may begin, with the name of its budget. */
-export type Turn = () => Promise<'usual' | 'busy' | 'tight'>;
-
-/** Rows of the log, and the span that gets them. A database without pages has none. */
+/** Rows of the log, and the span that gets them. A database without segments has none. */
 interface Share {
   readonly span: Span | undefined;
   readonly rows: readonly Row[];
 }
 
-/** The last step of a compaction commits this change together with its pages. */
-type Finish = Pick<Change, 'stores' | 'fill'>;
-
-/** Rejects if the disk refuses a step. `change`: the last step commits it too. */
-export async function compact(log: Log, turn: Turn, change?: Change): Promise<void> {
-  const { records, earlier } = log;
-  const merged = records.map(({ key }) => key);
-  const rows = [...log.tail.values()].sort(byKey);
-  const fill = (transaction: IDBTransaction): void => {
+/** Empties the log. `isTight`: the disk is full. Rejects if it refuses the last step. */
+export async function compact(log: Log, isTight: boolean): Promise<void> {
+  const keys = log.records.map(({ key }) => key);
+  const rows = presentRows(
+    log,
+    log.records.flatMap((record) => record.rows),
+  );
+  const deleteLog = (transaction: IDBTransaction): void => {
     // The range includes a commit that the browser has stored, although it has reported a failure.
-    const last = merged.findLast((key) => typeof key === 'number' && !log.damaged.has(nameOf(key)));
+    const last = keys.findLast((key) => typeof key === 'number' && !log.damaged.has(nameOf(key)));
     if (last !== undefined) deleteRecords(transaction, IDBKeyRange.upperBound(last));
-    for (const key of merged) if (log.damaged.has(nameOf(key))) deleteRecords(transaction, key);
-    earlier?.finish(transaction);
-    change?.fill(transaction);
+    for (const key of keys) if (log.damaged.has(nameOf(key))) deleteRecords(transaction, key);
   };
-  const refused: Row[] = [];
-  let recordsBefore = records.length;
-  const nextShares = async (done: number): Promise<Share[]> => {
-    const name = await turn();
-    const times = name === 'busy' ? Math.max(1, log.records.length - recordsBefore) : 1;
-    const budget = { spans: times * budgets[name].spans, rows: times * budgets[name].rows };
-    recordsBefore = log.records.length;
-    return sharesOf(log.spans, rows.slice(done, done + budget.rows), budget);
-  };
-  let shares = await nextShares(0);
-  for (let done = rowsOf(shares).length; done < rows.length; done += rowsOf(shares).length) {
-    await step(log, shares).catch((error: unknown) => {
-      // Later steps may free space, and so does the deletion of the log.
-      if (!isFull(error)) throw error;
-      refused.push(...rowsOf(shares));
-    });
-    shares = await nextShares(done);
+  const lastRows: Row[] = [];
+  for (const shares of stepsOf(log, rows, isTight)) {
+    const postpone = (): void => void lastRows.push(...rowsOf(shares));
+    if (shares.at(-1)?.rows.at(-1) === rows.at(-1)) postpone();
+    // Later steps may free space, and so does the deletion of the log.
+    else await step(log, shares).catch((error: unknown) => (isFull(error) ? postpone() : Promise.reject(error)));
   }
-  const lastRows = merge(change?.rows.toSorted(byKey) ?? [], refused.concat(rowsOf(shares)));
-  await step(log, sharesOf(log.spans, lastRows, budgets.none), { stores: change?.stores ?? [], fill });
-  if (change) log.damage.note = change.note;
-  log.earlier = undefined;
-  log.records = log.records.slice(merged.length);
-  for (const key of merged) log.damaged.delete(nameOf(key));
-  for (const row of rows) if (log.tail.get(row.key) === row) log.tail.delete(row.key);
+  await step(log, sharesOf(log.spans, lastRows, budgets.none), deleteLog);
+  log.records = log.records.slice(keys.length);
+  for (const key of keys) log.damaged.delete(nameOf(key));
+  log.forget(rows);
 }
 
-/** Writes the damaged pages again, with the rows that are left of them. */
+/** Compacts only the deleted keys, so that their values leave the disk ([STO-46]). Rejects if the disk refuses a step. */
+export async function purge(log: Log, isTight: boolean): Promise<void> {
+  const rows = presentRows(
+    log,
+    log.records.flatMap((record) => record.rows.filter(deletes)),
+  );
+  if (rows.length === 0) return;
+  const keys = new Set(rows.map(({ key }) => key));
+  const records = log.records.filter((record) => record.rows.some(({ key }) => keys.has(key)));
+  await moveToSegments(log, rows, isTight);
+  const { records: length } = budgets[isTight ? 'tight' : 'usual'];
+  for (let at = 0; at < records.length; at += length) await strip(log, records.slice(at, at + length), keys);
+  log.forget(rows);
+}
+
+/** Writes these records of the log again, without the rows of these keys. */
+async function strip(log: Log, records: readonly LogRecord[], keys: ReadonlySet<string>): Promise<void> {
+  const left = new Map(records.map((record) => [record, record.rows.filter(({ key }) => !keys.has(key))]));
+  await writeAtOnce(log.database, ['entries', 'spares', 'damaged'], true, (transaction) => {
+    for (const { key } of records) deleteRecords(transaction, key);
+    log.damage.storeWith(transaction);
+    for (const [{ key }, rows] of left) if (rows.length > 0) log.add(transaction, key, rows, log.damage.note);
+  });
+  for (const { key } of records) log.damaged.delete(nameOf(key));
+  log.records = log.records
+    .map((record) => ({ key: record.key, rows: left.get(record) ?? record.rows }))
+    .filter(({ key, rows }) => rows.length > 0 || log.damaged.has(nameOf(key)));
+}
+
+/** Writes the damaged segments again, with the rows that are left of them. */
 export async function mend(log: Log): Promise<void> {
   for (const span of log.spans.filter((each) => isDamaged(log, each))) await step(log, [{ span, rows: [] }]);
 }
 
+/** The tail's row for each key of these rows, sorted. */
+export const presentRows = (log: Log, rows: readonly Row[]): Row[] =>
+  [...new Set(rows.map(({ key }) => key))].flatMap((key) => log.tail.get(key) ?? []).sort(byKey);
+
+/** Takes the result of `presentRows`, and leaves the log as it is. Rejects if the disk refuses a step. */
+export async function moveToSegments(log: Log, rows: readonly Row[], isTight: boolean): Promise<void> {
+  for (const shares of stepsOf(log, rows, isTight)) await step(log, shares);
+}
+
+/** Each step must have ended before the next one is taken, which depends on its segments. */
+function* stepsOf(log: Log, rows: readonly Row[], isTight: boolean): Generator<Share[]> {
+  for (let done = 0, times = 1; done < rows.length;) {
+    const budget = isTight
+      ? budgets.tight
+      : { records: times * budgets.usual.records, rows: times * budgets.usual.rows };
+    const shares = sharesOf(log.spans, rows.slice(done, done + budget.rows), budget);
+    const recordsBefore = log.records.length;
+    yield shares;
+    done += rowsOf(shares).length;
+    times = Math.max(1, log.records.length - recordsBefore);
+  }
+}
+
 const rowsOf = (shares: readonly Share[]): Row[] => shares.flatMap(({ rows }) => rows);
 
-const isDamaged = (log: Log, { pages }: Span): boolean =>
-  log.damaged.size > 0 && pages.some((key) => log.damaged.has(nameOf(key)));
+const isDamaged = (log: Log, { segments }: Span): boolean =>
+  log.damaged.size > 0 && segments.some((key) => log.damaged.has(nameOf(key)));
 
-/** Shares out the first of the sorted rows. A key between two spans goes to the later one. */
-function sharesOf(spans: readonly Span[], all: readonly Row[], budget: Budget): Share[] {
-  const rows = all.slice(0, budget.rows);
+/** Shares out the first of the sorted rows. */
+function sharesOf(spans: readonly Span[], rows: readonly Row[], budget: Budget): Share[] {
   const shares: Share[] = [];
-  for (let at = 0, row = rows[0]; row && shares.length < budget.spans; row = rows[at]) {
-    const span = spans[placeOf(spans, row.key)] ?? spans.at(-1);
+  for (let at = 0, row = rows[0]; row && shares.length < budget.records; row = rows[at]) {
+    const span = spanFor(spans, row.key);
     const end =
       span === undefined || span === spans.at(-1) ? rows.length : placeIn(rows, ({ key }) => key <= span.last);
     shares.push({ span, rows: rows.slice(at, end) });
@@ -105,35 +134,33 @@ function sharesOf(spans: readonly Span[], all: readonly Row[], budget: Budget): 
   return shares;
 }
 
-async function step(log: Log, shares: readonly Share[], finish?: Finish): Promise<void> {
+/** `finish` makes further requests in the step's transaction. */
+async function step(log: Log, shares: readonly Share[], finish?: (transaction: IDBTransaction) => void): Promise<void> {
   const { database, damage, earlier } = log;
   const changes = (await Promise.all(shares.map((share) => mergedShare(log, share)))).flat();
   if (changes.length === 0 && !finish && !earlier) return;
-  const replaced = new Set(changes.flatMap(({ span }) => span?.pages ?? []));
-  const pages = changes
+  const replaced = new Set(changes.flatMap(({ span }) => span?.segments ?? []));
+  const segments = changes
     .flatMap(({ rows }) => divide(rows))
-    .map((rows): [PageKey, Row[]] => [[log.nextNumber(), rows[0]?.key ?? '', rows.at(-1)?.key ?? ''], rows]);
-  const stores = ['entries', 'spares', 'damaged', ...(earlier?.stores ?? []), ...(finish?.stores ?? [])];
+    .map((rows): [SegmentKey, Row[]] => [[log.nextNumber(), rows[0]?.key ?? '', rows.at(-1)?.key ?? ''], rows]);
+  const stores = ['entries', 'spares', 'damaged', ...(earlier?.stores ?? [])];
   const replacing = writeAtOnce(database, stores, true, (transaction) => {
     // Deletions come first, so that the browser can use their space.
     for (const key of replaced) deleteRecords(transaction, key);
-    earlier?.remove(
-      transaction,
-      rowsOf(shares).map(({ key }) => key),
-    );
-    finish?.fill(transaction);
+    earlier?.remove(transaction, rowsOf(shares));
+    finish?.(transaction);
     damage.storeWith(transaction);
-    for (const [key, rows] of pages) addRecord(transaction, key, rows, damage.note);
+    for (const [key, rows] of segments) log.add(transaction, key, rows, damage.note);
   }).then(() => {
-    const kept = log.spans.flatMap((span) => span.pages).filter((key) => !replaced.has(key));
-    log.spans = spansOf([...kept, ...pages.map(([key]) => key)]);
+    const kept = log.spans.flatMap((span) => span.segments).filter((key) => !replaced.has(key));
+    log.spans = spansOf([...kept, ...segments.map(([key]) => key)]);
     for (const key of replaced) log.damaged.delete(nameOf(key));
   });
   log.replacing = replacing.catch(() => undefined);
   await replacing;
 }
 
-/** The span's new rows, or nothing if its page has them already. */
+/** The span's new rows, or nothing if its segment has them already. */
 async function mergedShare(log: Log, { span, rows: newer }: Share): Promise<Share[]> {
   const older = span ? ((await log.rowsIn([span])) ?? gone()) : [];
   const rows = merge(newer, older).filter(hasEntry);

@@ -1,160 +1,145 @@
-/** Decides when a tab compacts its log ([STO-41]). The invariant: one compaction runs at a time, and none after `stop`. */
+/**
+ * Decides when a tab compacts and sweeps its database ([STO-41], [STO-46]). The invariant: one job runs at a time, and none begins after `stop`.
+ *
+ * A compaction is due when the log is a fixed share of what the compaction would rewrite. So compaction costs a fixed multiple of what
+ * was committed, however large the database is, and however busy the tab.
+ */
 import { backoff } from '../../core/basics/backoff.ts';
-import type { Change } from './commit.ts';
-import { compact, mend, type Turn } from './compaction.ts';
+import { compact, mend, purge } from './compaction.ts';
 import type { Log } from './log.ts';
-import { recordBytes } from './records.ts';
-import { deletes } from './rows.ts';
+import { bytesIn, recordBytes } from './records.ts';
+import type { Reserve } from './reserve.ts';
+import { nameOf } from './schema.ts';
+import { type Span, spanFor } from './segments.ts';
+import { Sidecars } from './sidecars.ts';
 import { isFull } from './writing.ts';
 
-/**
- * In ms: the pause in its commits after which a tab compacts. The first list of a page has shown by `opening`.
- * `delete` is for a short log, so that deletes in a row do not each write a page and flush the disk.
- */
-const pauseMs = { commit: 250, opening: 1000, delete: 5000 };
+const share = 1 / 3;
 
-/** The ms until a compaction that has failed is tried again. A disk may stay full for days, and each try encodes the whole log. */
+/** In bytes: what a record of the log costs beyond its rows, and what a compaction costs beyond its segments. */
+const overhead = { record: 1024, compaction: 384 * 1024 };
+
+/** In ms: from a commit to the job that it calls for. Further commits do not put a job off, and share it. */
+const delayMs = { compaction: 1000, sweep: 5000 };
+
+/** In ms. The first list of a page has shown by then. */
+const openingMs = 1000;
+
+/** The ms until a job that has failed is tried again. A disk may stay full for days, and each try encodes the whole log. */
 const againMs = { least: 1000, most: 600_000 };
 
-/** A log of this size is compacted at the next pause. */
-const due = { records: 128, bytes: 32 * 1024 };
-
-/** A log of this size waits for no pause, unless the pages are larger: a compaction may write all of them again. */
-const overdue = { records: 1000, bytes: 1024 * 1024 };
+interface Job {
+  readonly work: () => Promise<void>;
+  /** Set from the planning of a run until it begins. */
+  timer?: ReturnType<typeof setTimeout> | undefined;
+  failures: number;
+}
 
 export class Compactor {
   readonly #log: Log;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  /** `waiting`: for a time that further commits do not put off. */
-  #state: 'idle' | 'waiting' | 'running' | 'stopped' = 'idle';
+  readonly #reserve: Reserve;
+  readonly #sidecars: Sidecars;
+  readonly #compaction: Job = { work: () => this.#compact(), failures: 0 };
+  readonly #sweep: Job = { work: () => this.#sweepOut(), failures: 0 };
+  readonly #jobs = [this.#compaction, this.#sweep];
+  /** Resolves, never rejects, when the jobs that have begun have ended. */
+  #queue: Promise<void> = Promise.resolve();
+  #isStopped = false;
   /** Whether the disk has refused a write for want of space since the last compaction. */
   #isTight = false;
-  #failures = 0;
-  /** Never rejects. */
-  #lastRun: Promise<unknown> = Promise.resolve();
-  /** Runs from a commit until the commits have paused. */
-  #busyTimer: ReturnType<typeof setTimeout> | undefined;
-  /** Lets the step begin that waits for its turn. */
-  #wake = (): void => undefined;
+  /** The sums over the first `counted` of these records, so that a check takes only the new ones. */
+  #sums = { records: [] as Log['records'], counted: 0, bytes: 0, spans: new Set<Span | undefined>() };
 
-  constructor(log: Log) {
+  /** `once`: further work for this opening, which must not run beside a compaction. */
+  constructor(log: Log, reserve: Reserve, once: () => Promise<void>) {
     this.#log = log;
-    log.onDamaged = () => this.#wait(pauseMs.opening);
-    if (this.#isDue()) this.#wait(this.#isOverdue() ? 0 : pauseMs.opening);
+    this.#reserve = reserve;
+    this.#sidecars = new Sidecars(log);
+    log.onDamaged = () => this.#plan(this.#compaction, delayMs.compaction);
+    this.#jobs.push({ work: once, failures: 0 });
+    // Short visits must not let the log grow.
+    if (this.#isDue()) this.#plan(this.#compaction, 0);
+    for (const job of this.#jobs) this.#plan(job, openingMs);
   }
 
   /** `hasDeletes`: the commit may free space, so it ends the wait after a failure. */
   committed(hasDeletes: boolean): void {
-    this.#setBusy(this.#state !== 'stopped');
-    if (hasDeletes && this.#failures > 0 && this.#state === 'waiting') this.#state = 'idle';
-    this.#plan();
+    for (const job of [this.#compaction, this.#sweep]) if (hasDeletes && job.failures > 0) cancel(job);
+    this.#plan(this.#compaction, delayMs.compaction);
+    this.#plan(this.#sweep, delayMs.sweep);
   }
 
-  #plan(): void {
-    if (this.#state !== 'idle' || !this.#isDue()) return;
-    if (this.#isOverdue()) this.#wait(0, this.#afterCommit);
-    else this.#runIn(this.#needsWork() ? pauseMs.commit : pauseMs.delete);
-  }
-
-  /** The disk has refused a commit. The log may have deletes, whose space only compaction frees. */
+  /** The disk has refused a commit. The log may have replaced values, whose space only compaction frees. */
   refused(error: unknown): void {
     this.#isTight ||= isFull(error);
-    if (this.#isDue()) this.#wait(0);
+    this.#plan(this.#compaction, delayMs.compaction);
   }
 
-  /** Resolves when no compaction runs. */
-  ended(): Promise<unknown> {
-    return this.#lastRun;
-  }
-
-  /**
-   * Commits deletes that a full disk has refused, straight to their pages. A log only grows, whereas this transaction frees more than it takes.
-   * No compaction may be running.
-   */
-  commit(change: Change): Promise<void> {
-    this.#isTight = true;
-    return this.#run(() => compact(this.#log, this.#atOnce, change));
+  /** Resolves when the jobs that have begun have ended. */
+  ended(): Promise<void> {
+    return this.#queue;
   }
 
   /** A step that is under way ends with the connection. */
   stop(): void {
-    this.#state = 'stopped';
-    clearTimeout(this.#timer);
-    this.#setBusy(false);
+    this.#isStopped = true;
+    this.#jobs.forEach(cancel);
   }
-
-  #setBusy(isBusy: boolean): void {
-    clearTimeout(this.#busyTimer);
-    this.#busyTimer = isBusy ? setTimeout(() => this.#setBusy(false), pauseMs.commit) : undefined;
-    this.#wake();
-  }
-
-  /** Steps in a row, so that even a short visit ends the compaction. */
-  readonly #atOnce: Turn = async () => (this.#isTight ? 'tight' : 'usual');
-
-  /** For a tab that never pauses. Steps in a row would make its requests late. */
-  readonly #afterCommit: Turn = async () => {
-    if (this.#busyTimer !== undefined) await new Promise<void>((resolve) => (this.#wake = resolve));
-    return this.#busyTimer === undefined || this.#isTight ? this.#atOnce() : 'busy';
-  };
 
   #isDue(): boolean {
-    // A deleted value would stay readable for as long as the log stays short.
-    return this.#needsWork() || [...this.#log.tail.values()].some(deletes);
+    const { records, spans, damaged } = this.#log;
+    if (this.#sums.records !== records) this.#sums = { records, counted: 0, bytes: 0, spans: new Set() };
+    const sums = this.#sums;
+    for (const { rows } of records.slice(sums.counted)) {
+      sums.bytes += bytesIn(rows) + overhead.record;
+      for (const { key } of rows) sums.spans.add(spanFor(spans, key));
+    }
+    sums.counted = records.length;
+    if (sums.bytes >= share * (sums.spans.size * recordBytes + overhead.compaction)) return true;
+    return records.some(({ key }) => this.#isTight || (damaged.size > 0 && damaged.has(nameOf(key))));
   }
 
-  /** Whether a compaction is due even without a delete. */
-  #needsWork(): boolean {
-    const { earlier, damaged, records } = this.#log;
-    return earlier !== undefined || damaged.size > 0 || (this.#isTight && records.length > 0) || this.#exceeds(due);
+  async #compact(): Promise<void> {
+    if (this.#isDue()) {
+      // Until its last step, a compaction takes space, and that of the reserve is for deletes.
+      if (this.#reserve.isMissing) await this.#reserve.restore();
+      await compact(this.#log, this.#isTight);
+      this.#isTight = false;
+    }
+    await mend(this.#log);
   }
 
-  #isOverdue(): boolean {
-    const pages = this.#log.spans.length;
-    return this.#exceeds({
-      records: Math.max(overdue.records, 4 * pages),
-      bytes: Math.max(overdue.bytes, pages * recordBytes),
+  async #sweepOut(): Promise<void> {
+    await purge(this.#log, this.#isTight).catch(async (error: unknown) => {
+      await this.#reserve.spend(error);
+      await purge(this.#log, true);
     });
+    await this.#sidecars.trim();
   }
 
-  #exceeds(most: typeof due): boolean {
-    const { records } = this.#log;
-    return records.length >= most.records || records.reduce((sum, { bytes }) => sum + bytes, 0) >= most.bytes;
+  #plan(job: Job, ms: number): void {
+    if (this.#isStopped) return;
+    job.timer ??= setTimeout(() => {
+      this.#queue = this.#queue.then(() => this.#run(job));
+    }, ms);
   }
 
-  #wait(ms: number, turn?: Turn): void {
-    if (this.#state !== 'idle') return;
-    this.#state = 'waiting';
-    this.#runIn(ms, turn);
+  /** A failure loses nothing, and the next commit tells the user if the disk is full or broken. */
+  async #run(job: Job): Promise<void> {
+    if (this.#isStopped) return;
+    cancel(job);
+    try {
+      await job.work();
+      job.failures = 0;
+    } catch (error) {
+      this.#isTight ||= isFull(error);
+      cancel(job);
+      this.#plan(job, backoff(againMs, job.failures++));
+    }
   }
+}
 
-  #runIn(ms: number, turn = this.#atOnce): void {
-    clearTimeout(this.#timer);
-    const work = async (): Promise<void> => {
-      await compact(this.#log, turn);
-      await mend(this.#log);
-    };
-    // A failure loses nothing, and the next commit tells the user if the disk is full or broken.
-    this.#timer = setTimeout(() => void this.#run(work), ms);
-  }
-
-  #run(work: () => Promise<void>): Promise<void> {
-    clearTimeout(this.#timer);
-    if (this.#state !== 'stopped') this.#state = 'running';
-    const done = work();
-    this.#lastRun = done.then(
-      () => this.#ran(0, false),
-      (error: unknown) => this.#ran(this.#failures + 1, this.#isTight || isFull(error)),
-    );
-    return done;
-  }
-
-  #ran(failures: number, isTight: boolean): void {
-    this.#failures = failures;
-    this.#isTight = isTight;
-    if (this.#state === 'stopped') return;
-    this.#state = 'idle';
-    if (failures > 0 && this.#isDue()) this.#wait(backoff(againMs, failures - 1));
-    else this.#plan();
-  }
+function cancel(job: Job): void {
+  clearTimeout(job.timer);
+  job.timer = undefined;
 }

@@ -11,8 +11,7 @@ import { atOnce } from './at-once.ts';
 import { BlockedError, unlessBeingDeleted } from './blocked.ts';
 import { isIntact } from './checksums.ts';
 import { forgetLastCommits } from './last-commits.ts';
-import { notesStoreOf } from './migrations/earlier-records.ts';
-import { readRecords } from './reading.ts';
+import { isNotesStore, readStoredNotes } from './notes.ts';
 import { databaseVersion } from './version.ts';
 
 /**
@@ -47,7 +46,7 @@ export async function noteOf(name: string): Promise<Alive | undefined> {
   try {
     // The records of other versions may mean something else.
     if (database === undefined || database.version < 3 || database.version > databaseVersion) return undefined;
-    const [alive] = await readRecords(unwrap(database), [[notesStoreOf(unwrap(database)), 'alive']]);
+    const [alive] = await readStoredNotes(unwrap(database), ['alive']);
     return intactAlive(alive);
   } catch {
     return undefined;
@@ -80,8 +79,8 @@ async function readContents(name: string): Promise<Contents | 'blocked'> {
     try {
       const stores = [...database.objectStoreNames];
       if (stores.length === 0) return database.version > databaseVersion ? 'data' : 'nothing';
-      const notes = notesStoreOf(unwrap(database));
-      const [history] = stores.includes(notes) ? await readRecords(unwrap(database), [[notes, 'history']]) : [];
+      const notes = stores.find((store) => isNotesStore(unwrap(database), store));
+      const [history] = notes ? await readStoredNotes(unwrap(database), ['history']) : [];
       if (Array.isArray(history) && history.length > 0) return 'history';
       if (database.version > databaseVersion) return 'data';
       const counts = await atOnce(database.transaction(stores), (transaction) =>

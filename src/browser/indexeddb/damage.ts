@@ -1,13 +1,13 @@
 /**
  * The damage that an opening has found in a database ([STO-43]). A damaged record may have the only copy of a write, and a person can
  * still read most of it. So its bytes are kept in the object store `damaged`, where no node reads them. The key of that copy tells later
- * openings that the damage was reported, and tells `eraseRoom` whether it has cost an unsynced write.
+ * openings that the damage was reported, and whether it has cost an unsynced write. Such a loss counts until the user dismisses it, and holds
+ * up `eraseRoom` even then.
  *
  * The invariant: a transaction that replaces or deletes damaged bytes also stores their copy, unless an earlier one has.
  */
 import { isUnsynced, type SyncNote } from '../../core/notes/sync-note.ts';
 import { readAtOnce, readRecords, unreadable } from './reading.ts';
-import { hasLog } from './schema.ts';
 import { writeAtOnce } from './writing.ts';
 
 export interface Finding {
@@ -27,6 +27,9 @@ type Copy = readonly [key: CopyKey, bytes: unknown];
 
 const idOf = ([name, checksum]: CopyKey): string => `${checksum} ${name}`;
 
+/** The key of the record that says that the user has dismissed this loss. */
+const markOf = (id: string): string => `dismissed ${id}`;
+
 export class Damage {
   /** The node's note on the disk, which says what is synced. */
   note: SyncNote | undefined;
@@ -35,6 +38,9 @@ export class Damage {
   /** By id, the keys of all copies, stored or not. */
   readonly #known = new Map<string, CopyKey>();
   readonly #unstored = new Set<Copy>();
+  readonly #marks = new Set<string>();
+  /** Set if this tab owns the database. */
+  #database: IDBDatabase | undefined;
   #listener = (): void => undefined;
   #store = (): void => undefined;
 
@@ -47,8 +53,23 @@ export class Damage {
     return [...this.#known.values()].flatMap(([name, , isUnsynced]) => (isUnsynced ? [name] : []));
   }
 
+  /** Whether one of those is yet to be dismissed. */
   get hasCostUnsynced(): boolean {
-    return [...this.#news.keys()].some((id) => this.#known.get(id)?.[2] === 1);
+    return this.#undismissed().length > 0;
+  }
+
+  #undismissed(): string[] {
+    return [...this.#known].flatMap(([id, [, , isUnsynced]]) =>
+      isUnsynced && !this.#marks.has(markOf(id)) ? [id] : [],
+    );
+  }
+
+  /** The user knows of all damage so far. Never rejects: if the disk refuses the marks, the next opening reports the loss again. */
+  async dismiss(): Promise<void> {
+    const marks = this.#undismissed().map(markOf);
+    for (const mark of marks) this.#marks.add(mark);
+    this.#news.clear();
+    if (this.#database && marks.length > 0) await storeMarks(this.#database, marks).catch(() => undefined);
   }
 
   onFound(listener: () => void): void {
@@ -57,10 +78,13 @@ export class Damage {
 
   /** Begins an opening: reads what earlier ones have found. The database's owner stores each new copy at once. */
   async recall(database: IDBDatabase, isOwner: boolean): Promise<void> {
-    for (const all of [this.#news, this.#known, this.#unstored]) all.clear();
+    for (const all of [this.#news, this.#known, this.#unstored, this.#marks]) all.clear();
+    this.#database = isOwner ? database : undefined;
     // If the disk refuses that, the copy waits for the transaction that needs it.
     this.#store = () => void (isOwner && this.#storeAlone(database).catch(() => undefined));
-    for (const key of await copyKeysIn(database)) this.#known.set(idOf(key), key);
+    const { keys, marks } = await keysIn(database);
+    for (const key of keys) this.#known.set(idOf(key), key);
+    for (const mark of marks) this.#marks.add(mark);
   }
 
   found({ name, checksum, bytes, serials, isReported }: Finding): void {
@@ -108,7 +132,7 @@ export class Damage {
   /** Stores all copies in the database of an heir, before `from` is deleted. */
   async handOver(from: IDBDatabase, to: IDBDatabase, ofHeir: Damage): Promise<void> {
     const unstored = [...this.#unstored];
-    const keys = await copyKeysIn(from);
+    const { keys, marks } = await keysIn(from);
     const records = await readRecords(
       from,
       keys.map((key) => ['damaged', key]),
@@ -117,19 +141,30 @@ export class Damage {
     if (copies.length === 0) return;
     await writeAtOnce(to, ['damaged'], true, (transaction) => {
       for (const [key, bytes] of copies) transaction.objectStore('damaged').put(bytes, key);
+      for (const mark of marks) transaction.objectStore('damaged').put(true, mark);
     });
+    for (const mark of marks) ofHeir.#marks.add(mark);
     for (const [key] of copies) {
       ofHeir.#known.set(idOf(key), key);
       const count = this.#news.get(idOf(key));
-      if (count !== undefined) ofHeir.#report(idOf(key), count);
+      if (count !== undefined) ofHeir.#news.set(idOf(key), count);
     }
+    ofHeir.#listener();
   }
 }
 
-async function copyKeysIn(database: IDBDatabase): Promise<CopyKey[]> {
-  if (!hasLog(database)) return [];
-  const [keys] = await readAtOnce(database, ['damaged'], (transaction) => [
+const storeMarks = (database: IDBDatabase, marks: readonly string[]): Promise<void> =>
+  writeAtOnce(database, ['damaged'], true, (transaction) => {
+    for (const mark of marks) transaction.objectStore('damaged').put(true, mark);
+  });
+
+async function keysIn(database: IDBDatabase): Promise<{ keys: CopyKey[]; marks: string[] }> {
+  if (!database.objectStoreNames.contains('damaged')) return { keys: [], marks: [] };
+  const [all] = (await readAtOnce(database, ['damaged'], (transaction) => [
     transaction.objectStore('damaged').getAllKeys(),
-  ]);
-  return (keys as IDBValidKey[]).filter((key): key is CopyKey => Array.isArray(key));
+  ])) as [IDBValidKey[]];
+  return {
+    keys: all.filter((key): key is CopyKey => Array.isArray(key)),
+    marks: all.filter((key) => typeof key === 'string'),
+  };
 }

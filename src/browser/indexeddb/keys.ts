@@ -7,8 +7,8 @@ import { limits } from '../../core/limits.ts';
 import type { Found, Read, StoredEntries } from '../../core/storage.ts';
 import { checksumOf } from './checksums.ts';
 import type { Log } from './log.ts';
-import type { Span } from './pages.ts';
 import { decode, entriesOf, hasEntry, type Row } from './rows.ts';
+import type { Span } from './segments.ts';
 
 /** Entries that are decoded in one task. */
 const partLength = 500;

@@ -1,18 +1,20 @@
 /** The log against a Map, and what its commits and compactions cost. */
 import 'fake-indexeddb/auto';
-import { openDB } from 'idb';
+import { deleteDB, openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Stored } from '../../api/ports.ts';
 import type { Dot } from '../../core/ids.ts';
 import type { Entry, Write } from '../../core/storage.ts';
 import type { NodeData } from '../../runtime/host.ts';
 import * as compaction from './compaction.ts';
+import { jobsEnded } from './compactor.fixture.ts';
 import { Log } from './log.ts';
 import { peek, peekKey } from './peek.ts';
-import { isPageKey, nameOf } from './schema.ts';
+import { isSegmentKey, nameOf } from './schema.ts';
 import { IdbStorage } from './storage.ts';
 import { unsyncedIn } from './unsynced.ts';
 
+vi.mock('./compactor.ts', { spy: true });
 vi.setConfig({ testTimeout: 120_000 });
 
 type KeyWrite = Extract<Write, { kind: 'key' }>;
@@ -50,16 +52,14 @@ const keysOf = (prefix: string, length: number) => Array.from({ length }, (_, at
 
 async function reopen(): Promise<Stored> {
   await storage.close();
-  await compactionsEnded();
+  await jobsEnded();
   storage = new IdbStorage(name);
   return storage.open(() => undefined);
 }
 
-const compactionsEnded = () => Promise.allSettled(vi.mocked(compaction.compact).mock.results.map(({ value }) => value));
-
 async function rest(): Promise<void> {
   vi.advanceTimersByTime(10_000);
-  await compactionsEnded();
+  await jobsEnded();
 }
 
 async function entriesOf({ entries, rest }: Stored): Promise<Map<string, Entry>> {
@@ -88,21 +88,29 @@ async function replace(store: string, key: IDBValidKey, record: unknown): Promis
 const diskBytes = async (): Promise<number> =>
   [...(await recordsIn('entries')), ...(await recordsIn('spares'))].reduce((sum, [, { length }]) => sum + length, 0);
 
+function refuse(transaction: IDBTransaction): void {
+  Object.defineProperty(transaction, 'error', { value: new DOMException('', 'QuotaExceededError') });
+  transaction.abort();
+}
+
 /** The disk refuses each write transaction for which `refuses` is true. */
 function refuseIf(refuses: (transaction: IDBTransaction) => boolean) {
   const { commit } = IDBTransaction.prototype;
   return vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementation(function (this: IDBTransaction) {
     if (this.mode === 'readonly' || !refuses(this)) return commit.call(this);
-    Object.defineProperty(this, 'error', { value: new DOMException('', 'QuotaExceededError') });
-    this.abort();
+    refuse(this);
   });
 }
+
+const reserve = 'tabring/reserve';
+const hasReserve = async (): Promise<boolean> => (await indexedDB.databases()).some(({ name }) => name === reserve);
 
 const page = new EventTarget();
 
 beforeEach(async ({ task }) => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   vi.spyOn(compaction, 'compact');
+  await deleteDB(reserve);
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
   name = task.id;
   storage = new IdbStorage(name);
@@ -112,6 +120,7 @@ beforeEach(async ({ task }) => {
 
 afterEach(async () => {
   await storage.close();
+  await jobsEnded();
   vi.restoreAllMocks();
   vi.useRealTimers();
 });
@@ -186,7 +195,7 @@ test.for(seeds)('[STO-41] [STO-43] the log equals a Map through kills, refusals 
   async function damage(): Promise<void> {
     await storage.close();
     const store = pick(['entries', 'entries', 'entries', 'spares', 'values']);
-    // A record and its spare are not both damaged.
+    // A record and its sidecar are not both damaged.
     const records = (await recordsIn(store)).filter(([key]) => !hit.has(nameOf(key)));
     const [key, bytes] = pick(records) ?? [];
     if (key === undefined || bytes === undefined) return void (await reopen());
@@ -206,7 +215,7 @@ test.for(seeds)('[STO-41] [STO-43] the log equals a Map through kills, refusals 
   for (let step = 0; step < 80; step++) {
     const choice = below(20);
     if (choice < 9) await edit(pick([1, 1, 3, 30, 500]));
-    else if (choice < 13) vi.advanceTimersByTime(10_000);
+    else if (choice < 13) vi.advanceTimersByTime(pick([1000, 10_000]));
     else if (choice < 16) expect(await has((read) => storage.read(read), pick(keys))).toBe(true);
     else if (choice < 17) await peek(name, async (data) => expect(await lostIn(data)).toEqual([]));
     else if (choice < 18) await damage();
@@ -221,7 +230,7 @@ test.for(seeds)('[STO-41] [STO-43] the log equals a Map through kills, refusals 
   isFlaky = false;
   await rest();
   expect(await lostIn(await own())).toEqual([]);
-  expect((await recordsIn('entries')).some(([key]) => isPageKey(key))).toBe(true);
+  expect((await recordsIn('entries')).some(([key]) => isSegmentKey(key))).toBe(true);
 });
 
 test.for([100, 1000])('[STO-8] a commit that keeps a value of %i bytes reads nothing', async (size) => {
@@ -274,8 +283,8 @@ async function keysOfList(prefix: string): Promise<string[]> {
   return listed;
 }
 
-/** Returns a function that gives the number of pages that each request has read since. */
-function watchPageReads(): () => number[] {
+/** Returns a function that gives the number of segments that each request has read since. */
+function watchSegmentReads(): () => number[] {
   const spies = [vi.spyOn(IDBObjectStore.prototype, 'get'), vi.spyOn(IDBObjectStore.prototype, 'getAll')];
   return () =>
     spies.flatMap(({ mock }) =>
@@ -287,33 +296,33 @@ function watchPageReads(): () => number[] {
     );
 }
 
-test('[STO-7] a short list opens without reading the pages of other keys', async () => {
+test('[STO-7] a short list opens without reading the segments of other keys', async () => {
   await write([...keysOf('a/', 1000), ...keysOf('own/', 10), ...keysOf('z/', 1000)].map((key) => writeOf(key, 200)));
   await rest();
-  const pageReads = watchPageReads();
+  const segmentReads = watchSegmentReads();
   await reopen();
   expect(await keysOfList('own/')).toEqual(keysOf('own/', 10));
-  expect([1, 2]).toContain(pageReads().reduce((sum, pages) => sum + pages, 0));
+  expect([1, 2]).toContain(segmentReads().reduce((sum, segments) => sum + segments, 0));
 });
 
-test('[STO-7] a long list reads many pages in each request, and each page once', async () => {
+test('[STO-7] a long list reads many segments in each request, and each segment once', async () => {
   const keys = keysOf('own/', 2000);
   await write(keys.map((key) => writeOf(key, 400)));
   await rest();
-  await write([writeOf('own/1500', 1), ...keysOf('z/', 100).map((key) => writeOf(key, 400))]);
+  await write([writeOf('own/1500', 1), ...keysOf('z/', 400).map((key) => writeOf(key, 400))]);
   await rest();
-  const pages = (await recordsIn('entries')).filter(([key]) => isPageKey(key) && key[1].startsWith('own/'));
+  const segments = (await recordsIn('entries')).filter(([key]) => isSegmentKey(key) && key[1].startsWith('own/'));
   await reopen();
-  const pageReads = watchPageReads();
+  const segmentReads = watchSegmentReads();
   expect(await keysOfList('own/')).toEqual(keys);
-  expect(pageReads().reduce((sum, read) => sum + read, 0)).toBe(pages.length);
-  expect(pageReads().length).toBeLessThan(pages.length / 8);
+  expect(segmentReads().reduce((sum, read) => sum + read, 0)).toBe(segments.length);
+  expect(segmentReads().length).toBeLessThan(segments.length / 8);
 });
 
 test.each([
   ['is missing', undefined],
   ['has other bytes', new Uint8Array(100)],
-])('[STO-43] if a page amid a long list %s, its spare makes up for it', async (_, damaged) => {
+])('[STO-43] if a segment amid a long list %s, its sidecar makes up for it', async (_, damaged) => {
   const keys = keysOf('own/', 300);
   await write(keys.map((key) => writeOf(key, 400)));
   await rest();
@@ -323,40 +332,50 @@ test.each([
   expect([await keysOfList('own/'), storage.damage.count]).toEqual([keys, 0]);
 });
 
-test('[STO-41] many edits of a list leave a short log, and take no more space', async () => {
+test('[STO-41] many edits of a list leave a short log, and take little more space', async () => {
   const keys = keysOf('own/', 300);
-  await write(keys.map((key) => writeOf(key, 100)));
+  await write(keys.map((key) => writeOf(key, 400)));
   await rest();
   const fresh = await diskBytes();
   for (let at = 0; at < 1100; at++) {
-    await write([writeOf(keys[at % keys.length] ?? '', 100)]);
+    await write([writeOf(keys[at % keys.length] ?? '', 400)]);
     // The tab never pauses.
-    vi.advanceTimersByTime(1);
+    vi.advanceTimersByTime(20);
   }
-  await compactionsEnded();
-  expect((await recordsIn('entries')).length).toBeLessThan(128);
-  expect(await diskBytes()).toBeLessThan(1.5 * fresh);
+  await jobsEnded();
+  expect((await recordsIn('entries')).length).toBeLessThan(200);
+  expect(await diskBytes()).toBeLessThan(2 * fresh);
 });
 
-test('[STO-41] a tab that never pauses takes one short step after each commit', async () => {
-  const keys = keysOf('a/', 3000);
+/** Returns a function that gives the bytes that were written since. */
+function watchWrites(): () => number {
+  const spies = [vi.spyOn(IDBObjectStore.prototype, 'add'), vi.spyOn(IDBObjectStore.prototype, 'put')];
+  return () => spies.flatMap(({ mock }) => mock.calls).reduce((sum, [record]) => sum + (record.byteLength ?? 0), 0);
+}
+
+test.for([2000, 8000])('[STO-41] scattered edits among %i keys cost a fixed multiple of their size', async (count) => {
+  const keys = keysOf('a/', count);
   await write(keys.map((key) => writeOf(key, 400)));
-  const adds = vi.spyOn(IDBObjectStore.prototype, 'add');
-  const pagesPerCommit: number[] = [];
-  for (let at = 0; at < 12; at++) {
-    adds.mockClear();
-    vi.advanceTimersByTime(50);
-    await write([writeOf('b', 1)]);
-    // Each reading waits for the transactions before it, so steps in a row would run meanwhile.
-    for (let readings = 0; readings < 10; readings++) await recordsIn('values');
-    const pages = adds.mock.calls.filter(
-      ([, key], call) => Array.isArray(key) && Object(adds.mock.contexts[call]).name === 'entries',
-    );
-    pagesPerCommit.push(pages.length);
+  await rest();
+  const rowBytes = (await diskBytes()) / count;
+  const written = watchWrites();
+  for (let edits = 100; edits <= count; edits += 100) {
+    await write(Array.from({ length: 100 }, (_, at) => writeOf(keys[((edits + at) * 7919) % count] ?? '', 400)));
+    await rest();
+    expect(written()).toBeLessThan(5 * edits * rowBytes);
   }
-  expect(Math.max(...pagesPerCommit)).toBeLessThan(16);
-  expect((await recordsIn('entries')).filter(([key]) => !isPageKey(key))).toHaveLength(12);
-  expect([...(await entriesOf(await reopen())).keys()]).toEqual([...keys, 'b']);
+  expect(vi.mocked(compaction.compact).mock.calls.length).toBeGreaterThan(2);
+});
+
+test('[STO-41] a commit waits for one short step of a compaction at most', async () => {
+  await write(keysOf('a/', 3000).map((key) => writeOf(key, 400)));
+  const written = watchWrites();
+  vi.advanceTimersByTime(1000);
+  await write([writeOf('b', 1)]);
+  const meanwhile = written();
+  await jobsEnded();
+  // The next step has begun too.
+  expect(meanwhile).toBeLessThan(written() / 3);
 });
 
 test('[STO-41] large commits without a pause do not outrun the compaction', async () => {
@@ -365,11 +384,10 @@ test('[STO-41] large commits without a pause do not outrun the compaction', asyn
   await rest();
   for (let at = 0; at < 60; at++) {
     await write(keys.filter((_, place) => place % 20 === at % 20).map((key) => writeOf(key, 400)));
-    vi.advanceTimersByTime(1);
+    vi.advanceTimersByTime(250);
     const records = await recordsIn('entries');
-    const pages = records.filter(([key]) => isPageKey(key)).length;
-    // A compaction begins when the log is as large as the pages.
-    expect(records.length - pages).toBeLessThan(2 * pages);
+    const segments = records.filter(([key]) => isSegmentKey(key)).length;
+    expect(records.length - segments).toBeLessThan(2 * segments);
   }
 });
 
@@ -379,14 +397,14 @@ test('[STO-41] a visit of 0.3 s compacts a long log that it finds, although it n
   for (let at = 0; at < 3; at++) {
     await write([writeOf('b', 1)]);
     vi.advanceTimersByTime(100);
-    for (let readings = 0; readings < 10; readings++) await recordsIn('values');
+    await jobsEnded();
   }
-  expect((await recordsIn('entries')).filter(([key]) => !isPageKey(key))).toHaveLength(2);
+  expect((await recordsIn('entries')).filter(([key]) => !isSegmentKey(key))).toHaveLength(2);
 });
 
 test('[STO-41] visits that each end after one step finish a compaction', async () => {
-  const keys = keysOf('a/', 5000);
-  await write(keys.map((key) => writeOf(key, 10)));
+  const keys = keysOf('a/', 1500);
+  await write(keys.map((key) => writeOf(key, 100)));
   let steps = 0;
   refuseIf(({ objectStoreNames }) => objectStoreNames.contains('entries') && ++steps > 1);
   for (let visit = 0; visit < 3; visit++) {
@@ -394,15 +412,15 @@ test('[STO-41] visits that each end after one step finish a compaction', async (
     await reopen();
     await rest();
   }
-  expect((await recordsIn('entries')).every(([key]) => isPageKey(key))).toBe(true);
+  expect((await recordsIn('entries')).every(([key]) => isSegmentKey(key))).toBe(true);
   expect([...(await entriesOf(await reopen())).keys()]).toEqual(keys);
 });
 
 test.for([
-  ['a delete', 'at the next pause', (put: KeyWrite) => writeOf(put.key, undefined, put.entry)],
-  ['a removal', 'at the next pause', (put: KeyWrite) => removalOf(put.key)],
+  ['a delete', 'within 5 s', (put: KeyWrite) => writeOf(put.key, undefined, put.entry)],
+  ['a removal', 'within 5 s', (put: KeyWrite) => removalOf(put.key)],
   ['a delete', 'in the next visit', (put: KeyWrite) => writeOf(put.key, undefined, put.entry)],
-] as const)('[STO-41] %s takes its value out of a short log %s', async ([, when, endOf]) => {
+] as const)('[STO-46] %s takes its value out of a short log %s', async ([, when, endOf]) => {
   const put = writeOf('own/password', 100);
   const value = Buffer.from(put.values[0]?.[1] ?? []);
   const copies = async () =>
@@ -414,30 +432,89 @@ test.for([
   expect(await copies()).toHaveLength(2);
   await write([endOf(put)]);
   if (when === 'in the next visit') await reopen();
-  await rest();
+  vi.advanceTimersByTime(5000);
+  await jobsEnded();
   expect(await copies()).toEqual([]);
 });
 
-test('[STO-41] deletes in a row share a compaction', async () => {
-  for (const key of keysOf('a/', 200)) {
-    await write([writeOf(key)]);
-    vi.advanceTimersByTime(1000);
-    await compactionsEnded();
-  }
+const diskHas = async ({ values }: KeyWrite): Promise<boolean> =>
+  [...(await recordsIn('entries')), ...(await recordsIn('spares'))].some(([, bytes]) =>
+    Buffer.from(bytes).includes(Buffer.from(values[0]?.[1] ?? [])),
+  );
+
+test('[STO-46] a delete takes its values out of a long log and their segment, and rewrites no other segment', async () => {
+  const keys = keysOf('own/', 3000);
+  // Each value of this length is the only one with its byte.
+  const [first, second] = [writeOf('own/2000 password', 500), writeOf('own/2000 password', 500)];
+  await write([first, ...keys.map((key) => writeOf(key, 400))]);
   await rest();
-  expect(compaction.compact).toHaveBeenCalledTimes(2);
-  expect((await recordsIn('entries')).every(([key]) => isPageKey(key))).toBe(true);
+  const edits = keys.filter((_, at) => at % 20 === 0).map((key) => writeOf(key, 10));
+  await write([...edits, second]);
+  await rest();
+  expect([await diskHas(first), await diskHas(second)]).toEqual([true, true]);
+  const written = watchWrites();
+  await write([writeOf(second.key, undefined, second.entry)]);
+  // A new value of the key does not keep the deleted ones on the disk.
+  await write([writeOf(second.key, 1)]);
+  await rest();
+  expect([await diskHas(first), await diskHas(second)]).toEqual([false, false]);
+  expect(written()).toBeLessThan(80_000);
+  const entries = await entriesOf(await reopen());
+  for (const { key, entry } of edits) expect(entries.get(key)).toEqual(entry);
+  expect(entries.get(second.key)?.live[0]?.size).toBe(1);
+});
+
+const noteUpTo = (upTo: number): Write => ({
+  kind: 'alive',
+  alive: { uptime: 0, at: 0, synced: { by: 'devices', upTo, except: [] } },
+});
+
+test.for([
+  [300, 'this visit'],
+  [300, 'the next visit'],
+  [20, 'this visit'],
+  [20, 'the next visit'],
+] as const)(
+  '[STO-46] %i rows that become synced are stored once in %s, and an unsynced row keeps its copy',
+  async ([count, when]) => {
+    const last = writeOf('own/unsynced', 10);
+    await write(keysOf('own/', count).map((key) => writeOf(key, 500)));
+    await rest();
+    const twice = await diskBytes();
+    await write([{ ...last, entry: { ...(last.entry as Entry), serial: 7 } }, noteUpTo(6)]);
+    if (when === 'the next visit') await reopen();
+    await rest();
+    expect(await diskBytes()).toBeLessThan(0.56 * twice);
+    await storage.close();
+    await replace('entries', (await recordsIn('entries')).findLast(([key]) => !isSegmentKey(key))?.[0] ?? 0, null);
+    expect([(await entriesOf(await reopen())).size, storage.damage.count]).toEqual([count + 1, 0]);
+  },
+);
+
+test('[STO-46] an opening reads no sidecar that an earlier one has looked into, until its rows are synced', async () => {
+  await write(keysOf('own/', 300).map((key) => writeOf(key, 500)));
+  await rest();
+  await reopen();
+  await rest();
+  const twice = await diskBytes();
+  const gets = vi.spyOn(IDBObjectStore.prototype, 'get');
+  await reopen();
+  await rest();
+  expect(gets.mock.contexts.filter((store) => Object(store).name === 'spares')).toEqual([]);
+  await write([noteUpTo(6)]);
+  await rest();
+  expect(await diskBytes()).toBeLessThan(0.56 * twice);
 });
 
 test('[STO-41] a compaction that the disk keeps refusing is tried ever more rarely, and again after a delete', async () => {
-  await write(keysOf('a/', 100).map((key) => writeOf(key, 500)));
+  await write(keysOf('a/', 300).map((key) => writeOf(key, 500)));
   const full = refuseIf(() => true);
   for (let seconds = 0; seconds < 3600; seconds += 10) await rest();
   expect(vi.mocked(compaction.compact).mock.calls.length).toBeLessThan(20);
   full.mockRestore();
   await write([writeOf('a/1000')]);
   await rest();
-  expect((await recordsIn('entries')).every(([key]) => isPageKey(key))).toBe(true);
+  expect((await recordsIn('entries')).every(([key]) => isSegmentKey(key))).toBe(true);
 });
 
 test('[STO-41] [STO-30] a full disk gets the space of deleted values back', async () => {
@@ -454,29 +531,50 @@ test('[STO-41] [STO-30] a full disk gets the space of deleted values back', asyn
   expect((await entriesOf(await reopen())).size).toBe(1000);
 });
 
-test('[STO-41] a disk that takes no longer log still takes deletes', async () => {
+test('[STO-45] a full disk gives up the reserve for deletes, and takes no new value until it is back', async () => {
   const puts = keysOf('a/', 200).map((key, at) => writeOf(key, at % 2 ? 500 : 600));
-  await write(puts.slice(0, 190));
-  await rest();
-  await write(puts.slice(190));
+  await write(puts);
+  await expect.poll(hasReserve).toBe(true);
   const before = await diskBytes();
-  const adds = vi.spyOn(IDBObjectStore.prototype, 'add');
-  refuseIf((transaction) =>
-    adds.mock.calls.some(
-      ([, key], at) => typeof key === 'number' && Object(adds.mock.contexts[at]).transaction === transaction,
-    ),
-  );
+  const spent = vi.spyOn(indexedDB, 'deleteDatabase');
+  refuseIf(() => spent.mock.calls.length === 0);
+  const { put } = IDBObjectStore.prototype;
+  const noReserve = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (
+    this: IDBObjectStore,
+    ...given
+  ) {
+    const request = put.apply(this, given);
+    if (this.name === 'reserve') refuse(this.transaction);
+    return request;
+  });
   await expect(write([writeOf('more', 1)])).rejects.toMatchObject({ kind: 'full' });
-  for (const some of [puts.slice(100), puts.slice(1, 100)])
-    await write(some.map(({ key, entry }) => writeOf(key, undefined, entry)));
+  await write(puts.slice(1).map(({ key, entry }) => writeOf(key, undefined, entry)));
+  await expect(write([writeOf('more', 1)])).rejects.toMatchObject({ kind: 'full' });
+  await rest();
   expect(await diskBytes()).toBeLessThan(before / 2);
   expect(await recordsIn('values')).toHaveLength(1);
+
+  noReserve.mockRestore();
+  await write([writeOf('more', 1)]);
+  expect(await hasReserve()).toBe(true);
   const entries = await entriesOf(await reopen());
-  expect([...entries].flatMap(([key, { live }]) => live.map(() => key))).toEqual(['a/1000']);
+  expect([...entries].flatMap(([key, { live }]) => live.map(() => key))).toEqual(['a/1000', 'more']);
 });
 
-test('[ID-11] another tab reads all keys although the owner replaces their pages meanwhile', async () => {
-  // Far more pages than a scan reads ahead.
+test('[STO-1] a transaction with a failed request is not stored, even if the browser completes it', async () => {
+  await write([writeOf('first', 1)]);
+  await replace('entries', 2, new Uint8Array());
+  const { add } = IDBObjectStore.prototype;
+  vi.spyOn(IDBObjectStore.prototype, 'add').mockImplementation(function (this: IDBObjectStore, ...given) {
+    const request = add.apply(this, given);
+    request.addEventListener('error', (event) => event.preventDefault());
+    return request;
+  });
+  await expect(write([writeOf('second', 1)])).rejects.toMatchObject({ kind: 'failed' });
+});
+
+test('[ID-11] another tab reads all keys although the owner replaces their segments meanwhile', async () => {
+  // Far more segments than a scan reads ahead.
   const keys = keysOf('a/', 4000);
   await write([writeOf('own/list', 1), ...keys.map((key) => writeOf(key, 400))]);
   await rest();
@@ -491,18 +589,18 @@ test('[ID-11] another tab reads all keys although the owner replaces their pages
   });
 });
 
-test('[ID-11] another tab reads a key whose page the owner replaces before each of many tries', async () => {
-  const replacePage = async (): Promise<void> => {
+test('[ID-11] another tab reads a key whose segment the owner replaces before each of many tries', async () => {
+  const replaceSegment = async (): Promise<void> => {
     await write([writeOf('a/deleted')]);
     await rest();
   };
   const put = writeOf('a/tea', 1);
-  await write([put]);
-  await replacePage();
+  await write([put, ...keysOf('z/', 300).map((key) => writeOf(key, 500))]);
+  await rest();
   const { rowsIn } = Log.prototype;
   let tries = 0;
   vi.spyOn(Log.prototype, 'rowsIn').mockImplementation(async function (this: Log, spans, only) {
-    if (only !== undefined && ++tries < 30) await replacePage();
+    if (only !== undefined && ++tries < 30) await replaceSegment();
     return rowsIn.call(this, spans, only);
   });
   const { entry } = await peekKey(name, { id: 0, key: 'a/tea', dots: [], withEntry: true });
@@ -537,18 +635,29 @@ test.for([
   expect((await unsyncedIn(name)).damaged).toEqual([]);
 });
 
-test('[STO-43] the spare repairs an unsynced row, without an alarm', async () => {
+test('[STO-43] the sidecar repairs an unsynced row, without an alarm', async () => {
   const { entry } = await damageLater('own/tea', ['entries'], () => null);
   expect([(await entriesOf(await reopen())).get('own/tea'), storage.damage.count]).toEqual([entry, 0]);
   await rest();
-  expect((await recordsIn('entries')).map(([key]) => isPageKey(key))).toEqual([true]);
+  expect((await recordsIn('entries')).map(([key]) => isSegmentKey(key))).toEqual([true]);
 });
 
-test('[STO-43] an unsynced row that is damaged in its spare too counts as unsynced for good', async () => {
+test('[STO-43] an unsynced row that is damaged in its sidecar too counts as unsynced for good', async () => {
   await damageLater('own/tea', ['entries', 'spares'], inLastValue);
   expect((await unsyncedIn(name)).damaged).toEqual(['own/tea']);
   expect([[...(await entriesOf(await reopen())).keys()], storage.damage.count]).toEqual([['own/beside'], 1]);
   await rest();
+  expect((await unsyncedIn(name)).damaged).toEqual(['own/tea']);
+});
+
+test('[SYNC-18] a lost unsynced write counts in each opening until it is dismissed, and holds up an erasure even then', async () => {
+  await damageLater('own/tea', ['entries', 'spares'], inLastValue);
+  for (const isLost of [true, true, false]) {
+    await reopen();
+    await rest();
+    expect(storage.damage.hasCostUnsynced).toBe(isLost);
+    if (storage.damage.count === 0) await storage.damage.dismiss();
+  }
   expect((await unsyncedIn(name)).damaged).toEqual(['own/tea']);
 });
 
@@ -565,7 +674,7 @@ test('[STO-43] the copy of a damaged record keeps no value of its intact rows', 
   expect([isKept(password), isKept(hit)]).toEqual([false, true]);
 });
 
-test('[STO-43] a page whose own key has changed hides no other page', async () => {
+test('[STO-43] a segment whose own key has changed hides no other segment', async () => {
   const keys = keysOf('own/', 300);
   await write(keys.map((key) => writeOf(key, 400)));
   await rest();

@@ -1,18 +1,19 @@
 /**
- * The rows of a database, for its owner and for other tabs. A key's present row is its last one in the log, or else the one in its page.
- * An opening reads the whole log into memory, the *tail*, and only the keys of the pages.
+ * The rows of a database, for its owner and for other tabs. A key's present row is its last one in the log, or else the one in its segment.
+ * An opening reads the whole log into memory, the *tail*, and only the keys of the segments.
  *
- * The invariant: a reader takes a key's row from the tail before it reads pages. Compaction may replace a page meanwhile, but only with
- * newer rows. So the reader looks for the new page, and finds a state that is at least as new as its tail ([ID-11]).
+ * The invariant: a reader takes a key's row from the tail before it reads segments. Compaction may replace a segment meanwhile, but only with
+ * newer rows. So the reader looks for the new segment, and finds a state that is at least as new as its tail ([ID-11]).
  */
 import { placeIn } from '../../core/basics/sorted.ts';
+import type { SyncNote } from '../../core/notes/sync-note.ts';
 import type { Damage } from './damage.ts';
-import { type Earlier, hasEarlier, readEarlier } from './migrations/earlier-records.ts';
-import { placeOf, runsOf, type Span, spansOf } from './pages.ts';
+import { type Earlier, isUpgraded, mayHaveEarlier, readEarlier } from './migrations/reader.ts';
 import { hasAll, readAtOnce, readEach, readRuns, SharedReads } from './reading.ts';
-import { bytesIn, intactRow, intactRows, salvage } from './records.ts';
+import { addRecord, type Copied, intactRow, intactRows, salvage } from './records.ts';
 import { byKey, over, type Row } from './rows.ts';
-import { hasLog, isPageKey, nameOf, type PageKey } from './schema.ts';
+import { isSegmentKey, nameOf, numberOf, type SegmentKey } from './schema.ts';
+import { placeOf, runsOf, type Span, spansOf } from './segments.ts';
 
 /** The keys from `from` on, and before `to`. */
 export interface Range {
@@ -20,8 +21,13 @@ export interface Range {
   readonly to?: string;
 }
 
-/** A scan reads this many pages in one transaction. */
-const pagesAtOnce = 32;
+export interface LogRecord {
+  readonly key: IDBValidKey;
+  readonly rows: readonly Row[];
+}
+
+/** A scan reads this many segments in one transaction. */
+const segmentsAtOnce = 32;
 
 /** A record that is gone has been replaced, so each further try needs another step of the owner's compaction. */
 const triesMax = 20;
@@ -34,16 +40,19 @@ export class Log {
   readonly damage: Damage;
   readonly reads: SharedReads;
   readonly tail = new Map<string, Row>();
-  /** The keys of the log's records, and the bytes of their rows. */
-  records: { readonly key: IDBValidKey; readonly bytes: number }[] = [];
+  /** In their order. Commits append to this array, and compaction replaces it. */
+  records: LogRecord[] = [];
   spans: readonly Span[] = [];
+  /** Rows between the log and the segments, which are in the tail too. */
   earlier: Earlier | undefined;
+  /** By the numbers of records, what their sidecars are known to have. */
+  readonly copies = new Map<number, Copied>();
   /** The records that compaction should replace, by their names. */
   readonly damaged = new Map<string, IDBValidKey>();
   onDamaged = (): void => undefined;
-  /** Called for each page of earlier records. An opening reads all of them, however many there are. */
+  /** Called for each part of the earlier records. An opening reads all of them, however many there are. */
   onProgress: (() => void) | undefined;
-  /** Resolves when `spans` has the result of the owner's last transaction that replaces pages. */
+  /** Resolves when `spans` has the result of the owner's last transaction that replaces segments. */
   replacing: Promise<unknown> | undefined;
   #lastNumber = 0;
   /** Reads of one turn get the same record, and share its rows. */
@@ -57,22 +66,28 @@ export class Log {
 
   /** `noted`: resolves when `damage` knows the database's notes. `only`: no other key will be read. */
   async open(noted: Promise<unknown>, only?: string): Promise<this> {
-    const { database, damage } = this;
     for (let tries = 1; tries <= triesMax; tries++) {
-      // In this order, a row that the owner moves meanwhile is found in one of its places.
-      if (hasEarlier(database))
-        this.earlier = await noted.then(() => readEarlier(database, damage, only, this.onProgress));
       const [{ keys, records }] = await Promise.all([this.#readLog(), noted]);
       const all = await Promise.all(keys.map((key, at) => this.#rowsOf(key, records[at])));
-      if (all.includes(undefined) || (await this.earlier?.isFinished())) continue;
-      this.apply(this.earlier?.rows ?? []);
+      if (all.includes(undefined)) continue;
+      // Rows move only into segments. So in this order, a row that the owner moves meanwhile is found in one of its places.
+      if (mayHaveEarlier(this.database)) {
+        this.earlier = await readEarlier(this.database, this.damage, only, this.onProgress);
+        await this.readKeys();
+        this.apply(this.earlier?.rows ?? []);
+      }
       for (const [at, key] of keys.entries()) this.appended(key, all[at] ?? []);
       return this;
     }
     return gone();
   }
 
-  /** The highest number of a record or a page. */
+  /** Whether the database has no row with an entry, as far as that is known without reading. */
+  get isEmpty(): boolean {
+    return !this.earlier && this.spans.length === 0 && [...this.tail.values()].every(({ kind }) => kind === 'removed');
+  }
+
+  /** The highest number of a record or a segment. */
   get lastNumber(): number {
     return this.#lastNumber;
   }
@@ -81,9 +96,19 @@ export class Log {
     return ++this.#lastNumber;
   }
 
+  /** Makes the requests that store a record of the log or a segment. `note`: what is synced. */
+  add(transaction: IDBTransaction, key: IDBValidKey, rows: readonly Row[], note: SyncNote | undefined): void {
+    this.copies.set(numberOf(key), addRecord(transaction, key, rows, note));
+  }
+
+  /** Only the segments have these rows now. */
+  forget(rows: readonly Row[]): void {
+    for (const row of rows) if (this.tail.get(row.key) === row) this.tail.delete(row.key);
+  }
+
   /** The log on the disk has this record. */
   appended(key: IDBValidKey, rows: readonly Row[]): void {
-    this.records.push({ key, bytes: bytesIn(rows) });
+    this.records.push({ key, rows });
     this.apply(rows);
   }
 
@@ -93,30 +118,31 @@ export class Log {
   }
 
   async #readLog(): Promise<{ keys: IDBValidKey[]; records: unknown[] }> {
-    if (!hasLog(this.database)) return { keys: [], records: [] };
+    if (!isUpgraded(this.database)) return { keys: [], records: [] };
     const numbers = IDBKeyRange.upperBound(numberMax);
-    const [own, spared, all] = await readAtOnce(this.database, ['entries', 'spares'], (transaction) => [
+    const [own, beside, all] = await readAtOnce(this.database, ['entries', 'spares'], (transaction) => [
       ...askForKeys(transaction),
       transaction.objectStore('entries').getAll(numbers),
     ]).catch(() => readAtOnce(this.database, ['entries', 'spares'], askForKeys));
-    const keys = this.#learn(own, spared);
+    const keys = this.#learn(own, beside);
     return { keys, records: hasAll(all, keys) ? all : await readEach(this.database, 'entries', keys) };
   }
 
-  /** Learns which pages and numbers the database has, and reads no record. */
+  /** Learns which segments and numbers the database has, and reads no record. */
   async readKeys(): Promise<void> {
+    if (!isUpgraded(this.database)) return;
     this.#learn(...(await readAtOnce(this.database, ['entries', 'spares'], askForKeys)));
   }
 
-  /** Takes the keys of all records and of their spares. Returns those of the log, in order. */
+  /** Takes the keys of all records and of their sidecars. Returns those of the log, in order. */
   #learn(...found: unknown[]): IDBValidKey[] {
     const keys = [...new Map((found as IDBValidKey[][]).flat().map((key) => [nameOf(key), key])).values()];
     for (const key of keys) {
-      const number = Number(isPageKey(key) ? key[0] : key);
+      const number = numberOf(key);
       if (number < numberMax) this.#lastNumber = Math.max(this.#lastNumber, Math.ceil(number));
     }
-    this.spans = spansOf(keys.filter(isPageKey));
-    return keys.filter((key) => !isPageKey(key)).sort((a, b) => indexedDB.cmp(a, b));
+    this.spans = spansOf(keys.filter(isSegmentKey));
+    return keys.filter((key) => !isSegmentKey(key)).sort((a, b) => indexedDB.cmp(a, b));
   }
 
   /** Undefined if compaction has removed the record. */
@@ -126,34 +152,34 @@ export class Log {
     const intact = isObject ? this.#parsed.get(record) : undefined;
     if (intact) return intact;
     // One transaction reads both, so that neither is missing because of compaction alone.
-    const [again, spare] = await Promise.all([this.reads.read(['entries', key]), this.reads.read(['spares', key])]);
-    if (again === undefined && spare === undefined) return undefined;
-    const { rows, loss } = salvage(key, again, spare);
+    const [again, sidecar] = await Promise.all([this.reads.read(['entries', key]), this.reads.read(['spares', key])]);
+    if (again === undefined && sidecar === undefined) return undefined;
+    const { rows, loss } = salvage(key, again, sidecar);
     if (loss) this.damage.found(loss);
     this.damaged.set(nameOf(key), key);
     this.onDamaged();
     return rows.sort(byKey);
   }
 
-  /** The sorted rows of these spans, or perhaps just that of `only`. Undefined if compaction has replaced one of their pages. */
+  /** The sorted rows of these spans, or perhaps just that of `only`. Undefined if compaction has replaced one of their segments. */
   async rowsIn(spans: readonly Span[], only?: string): Promise<Row[] | undefined> {
-    const keys = spans.flatMap(({ pages }) => pages);
-    // A single page shares the transaction of the turn's other reads ([STO-19]).
+    const keys = spans.flatMap(({ segments }) => segments);
+    // A single segment shares the transaction of the turn's other reads ([STO-19]).
     const records = await (spans.length > 1
       ? readRuns(this.database, 'entries', runsOf(keys))
       : Promise.all(keys.map((key) => this.reads.read(['entries', key]))));
-    const read = async (key: PageKey, at: number): Promise<Row[] | undefined> => {
+    const read = async (key: SegmentKey, at: number): Promise<Row[] | undefined> => {
       const record = records[at];
       const row = only === undefined ? undefined : intactRow(key, record, only);
       return row ? [row] : this.#rowsOf(key, record);
     };
-    const pages = await Promise.all(keys.map(read));
-    if (!pages.every((rows) => rows !== undefined)) return undefined;
-    if (pages.length === 1) return pages[0];
-    return keys.length === spans.length ? pages.flat() : pages.flat().sort(byKey);
+    const segments = await Promise.all(keys.map(read));
+    if (!segments.every((rows) => rows !== undefined)) return undefined;
+    if (segments.length === 1) return segments[0];
+    return keys.length === spans.length ? segments.flat() : segments.flat().sort(byKey);
   }
 
-  /** Calls `read` again, with the new spans, for as long as it finds pages gone. One compaction may replace a page many times. */
+  /** Calls `read` again, with the new spans, for as long as it finds segments gone. One compaction may replace a segment many times. */
   async #untilFound<T>(read: () => Promise<T | undefined>): Promise<T> {
     for (let vain = 0; vain < triesMax;) {
       const before = this.#lastNumber;
@@ -174,8 +200,8 @@ export class Log {
       return span && span.first <= key ? this.rowsIn([span], key) : [];
     });
     const row = rows[placeIn(rows, (each) => each.key < key)];
-    const paged = row?.key === key ? row : undefined;
-    return last ? over(last, paged) : paged;
+    const segmentd = row?.key === key ? row : undefined;
+    return last ? over(last, segmentd) : segmentd;
   }
 
   /** The present rows of the range, sorted, in parts. `skips`: the caller wants no row of this span. */
@@ -187,8 +213,8 @@ export class Log {
         const ahead = this.spans
           .slice(placeOf(this.spans, start))
           .filter((span) => isBeforeEnd(span.first) && !skips(span));
-        const rows = await this.rowsIn(ahead.slice(0, pagesAtOnce));
-        const last = ahead.length > pagesAtOnce ? ahead[pagesAtOnce - 1]?.last : undefined;
+        const rows = await this.rowsIn(ahead.slice(0, segmentsAtOnce));
+        const last = ahead.length > segmentsAtOnce ? ahead[segmentsAtOnce - 1]?.last : undefined;
         return rows && { rows: rows.filter(({ key }) => key >= start && isBeforeEnd(key)), last };
       });
       // The caller may stop before it has awaited this part.

@@ -82,9 +82,9 @@ async function recorded(name: string): Promise<IdbStorage> {
   return storageOfTest(name);
 }
 
-async function keysIn(pages: AsyncIterable<readonly (readonly [string, unknown])[]> | undefined): Promise<string[]> {
+async function keysIn(parts: AsyncIterable<readonly (readonly [string, unknown])[]> | undefined): Promise<string[]> {
   const keys: string[] = [];
-  for await (const page of pages ?? []) keys.push(...page.map(([key]) => key));
+  for await (const part of parts ?? []) keys.push(...part.map(([key]) => key));
   return keys;
 }
 

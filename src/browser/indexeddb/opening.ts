@@ -8,8 +8,7 @@ import { isIntact } from './checksums.ts';
 import type { Damage } from './damage.ts';
 import type { Entries } from './keys.ts';
 import type { Log } from './log.ts';
-import { historyIn, notesStoreOf } from './migrations/earlier-records.ts';
-import { readAtOnce, readRecords } from './reading.ts';
+import { readStoredNotes, readStoredShards } from './notes.ts';
 import { writeAtOnce } from './writing.ts';
 
 /** The opening of a node that holds no prefix waits for this many keys. The others are read while the node already works. */
@@ -36,37 +35,29 @@ async function hasMany(log: Log): Promise<boolean> {
   return log.tail.size + ((await log.rowsIn(log.spans))?.length ?? 0) > fewEntries;
 }
 
-async function firstOf(pages: AsyncGenerator<StoredEntries, void>): Promise<Pick<Stored, 'entries' | 'rest'>> {
+async function firstOf(parts: AsyncGenerator<StoredEntries, void>): Promise<Pick<Stored, 'entries' | 'rest'>> {
   const entries: StoredEntries[number][] = [];
   while (entries.length < keysAtOnce) {
-    const { value, done } = await pages.next();
+    const { value, done } = await parts.next();
     if (done) return { entries };
     entries.push(...value);
   }
-  return { entries, rest: pages };
+  return { entries, rest: parts };
 }
 
 /** Shards that are damaged or cannot be read do not keep the database from opening: every member has a copy. */
 async function readShards(database: IDBDatabase): Promise<Pick<Stored, 'reaped'>> {
-  const store = notesStoreOf(database);
-  const [records] = await readAtOnce(database, [store], (transaction) => [
-    transaction.objectStore(store).getAll(IDBKeyRange.bound('reaped ', 'reaped ~')),
-  ]).catch(() => []);
-  const intact = Array.isArray(records) ? records.filter((record) => isIntact('reaped', record)) : [];
+  const intact = (await readStoredShards(database)).filter((record) => isIntact('reaped', record));
   return intact.length > 0 ? { reaped: intact.map(withoutChecksum<ReapedShard>) } : {};
 }
 
 /** Also tells the log's `damage` what it needs to know. */
 export async function readNotes({ database, damage }: Log, isOwner: boolean): Promise<Notes> {
-  const store = notesStoreOf(database);
   const [[storeId, epoch, history, alive]] = await Promise.all([
-    readRecords(
-      database,
-      ['storeId', 'epoch', 'history', 'alive'].map((name) => [store, name]),
-    ),
+    readStoredNotes(database, ['storeId', 'epoch', 'history', 'alive']),
     damage.recall(database, isOwner),
   ]);
-  const notes = intactNotes(historyIn(database, history), alive, damage);
+  const notes = intactNotes(history, alive, damage);
   damage.note = soundAlive(notes.alive)?.synced;
   return { ...(isOwner ? await takeEpoch(database, storeId, epoch) : { storeId: '', epoch: 0 }), ...notes };
 }

@@ -11,10 +11,19 @@ type Address = readonly [store: string, key: IDBValidKey];
 /** A record counts as unreadable after so many failures, with a successful read of its store after each. */
 const triesMax = 3;
 
+/** Rejects if a request has failed, even if the browser completes the transaction. WebKit names a full disk only in the request's error. */
 export function endOf(transaction: IDBTransaction): Promise<void> {
   return new Promise((resolve, reject) => {
-    transaction.addEventListener('complete', () => resolve());
-    transaction.addEventListener('abort', () => reject(transaction.error ?? new DOMException('aborted', 'AbortError')));
+    let failure: DOMException | undefined;
+    transaction.addEventListener('error', ({ target }) => {
+      const { error } = target as IDBRequest;
+      // An abort fails all requests that are still open.
+      if (error && error.name !== 'AbortError') failure ??= error;
+    });
+    transaction.addEventListener('complete', () => (failure ? reject(failure) : resolve()));
+    transaction.addEventListener('abort', () =>
+      reject(failure ?? transaction.error ?? new DOMException('aborted', 'AbortError')),
+    );
   });
 }
 

@@ -1,18 +1,18 @@
 /**
- * A record of the log, or a page: rows of different keys, between two equal *seals*. A seal has the number of the rows, and a checksum
+ * A record of the log, or a segment: rows of different keys, between two equal *seals*. A seal has the number of the rows, and a checksum
  * that covers the record's key. So a reader notices a record that is cut short, or is in another place.
  *
- * A browser may lose a record as a whole. So each has a *spare* in the same format, which is read only then ([STO-43]). It has a `lost`
- * row for each key, which hides the key's earlier rows. It also has the unsynced rows themselves, since no other device can repair those.
+ * A browser may lose a record as a whole. So each has a *sidecar* in the same format, which is read only then ([STO-43]). It has a `lost`
+ * row for each key, which hides the key's earlier rows. It also has copies of the unsynced rows, since no other device can repair those.
  */
 import { bytesOf } from '../../core/basics/bytes.ts';
 import { isUnsynced, type SyncNote } from '../../core/notes/sync-note.ts';
 import { checksumOf } from './checksums.ts';
 import type { Finding } from './damage.ts';
-import { lostRow, type Row, rowAmong, rowAt, viewOf } from './rows.ts';
+import { hasEntry, lostRow, type Row, rowAmong, rowAt, viewOf } from './rows.ts';
 import { nameOf } from './schema.ts';
 
-/** A larger record saves little, and a read of one key reads a whole page. */
+/** A larger record saves little, and a read of one key reads a whole segment. */
 export const recordBytes = 16_384;
 
 const sealBytes = 8;
@@ -37,17 +37,42 @@ export function divide(rows: readonly Row[]): Row[][] {
 
 const serialOf = ({ serial }: Row): number => Math.max(0, serial);
 
+/** The highest serial of the rows that a sidecar has copies of. */
+export type Copied = number | 'none';
+
 /** A key that is taken fails the transaction, so no tab overwrites what another one has written. */
 export function addRecord(
   transaction: IDBTransaction,
   key: IDBValidKey,
   rows: readonly Row[],
   note: SyncNote | undefined,
-): void {
-  const unsynced = rows.filter((row) => row.kind === 'removed' || isUnsynced({ serial: serialOf(row) }, note));
-  const spare = [...rows.map((row) => lostRow(row.key, row.serial)), ...unsynced];
+): Copied {
+  const copies = rows.filter((row) => needsCopy(row, note));
+  const sidecar = [...rows.map((row) => lostRow(row.key, row.serial)), ...copies];
   transaction.objectStore('entries').add(encode(key, rows, rows.length), key);
-  transaction.objectStore('spares').add(encode(key, spare, rows.length), key);
+  transaction.objectStore('spares').add(encode(key, sidecar, rows.length), key);
+  return copiedOf(copies);
+}
+
+/** A removal has no value, and its copy only avoids a false alarm. */
+const needsCopy = (row: Row, note: SyncNote | undefined): boolean =>
+  row.kind === 'removed' || isUnsynced({ serial: serialOf(row) }, note);
+
+function copiedOf(rows: readonly Row[]): Copied {
+  const serials = rows.filter(hasEntry).map(serialOf);
+  return serials.length > 0 ? Math.max(...serials) : 'none';
+}
+
+/** The sidecar without the copies of synced rows. It is missing if the stored one has none, or is damaged. */
+export function trimmed(
+  key: IDBValidKey,
+  stored: unknown,
+  note: SyncNote | undefined,
+): { sidecar?: Uint8Array; copied: Copied } {
+  const { rows, count } = parse(key, stored);
+  if (count === undefined || bytesIn(rows) + 2 * sealBytes !== bytesOf(stored)?.length) return { copied: 'none' };
+  const left = rows.filter((row) => row.kind === 'lost' || needsCopy(row, note));
+  return { ...(left.length < rows.length && { sidecar: encode(key, left, count) }), copied: copiedOf(left) };
 }
 
 export function deleteRecords(transaction: IDBTransaction, keys: IDBValidKey | IDBKeyRange): void {
@@ -114,14 +139,14 @@ export function intactRows(key: IDBValidKey, record: unknown): Row[] | undefined
   return rows.length === count ? rows : undefined;
 }
 
-/** The rows of a damaged record, in no order. `loss` is missing if its spare has made up for all damage. */
-export function salvage(key: IDBValidKey, record: unknown, spare: unknown): { rows: Row[]; loss?: Finding } {
-  const [own, spared] = [parse(key, record), parse(key, spare)];
-  const rows = [...new Map([...spared.rows, ...own.rows].map((row) => [row.key, row])).values()];
+/** The rows of a damaged record, in no order. `loss` is missing if its sidecar has made up for all damage. */
+export function salvage(key: IDBValidKey, record: unknown, sidecar: unknown): { rows: Row[]; loss?: Finding } {
+  const [own, beside] = [parse(key, record), parse(key, sidecar)];
+  const rows = [...new Map([...beside.rows, ...own.rows].map((row) => [row.key, row])).values()];
   const lost = rows.filter(({ kind }) => kind === 'lost');
-  const areAllKnown = rows.length === (own.count ?? spared.count);
+  const areAllKnown = rows.length === (own.count ?? beside.count);
   if (areAllKnown && lost.length === 0) return { rows };
-  const bytes = [...withoutIntact(record, own), ...withoutIntact(spare, spared)];
+  const bytes = [...withoutIntact(record, own), ...withoutIntact(sidecar, beside)];
   const serials = areAllKnown ? lost.map(serialOf) : undefined;
   return {
     rows,

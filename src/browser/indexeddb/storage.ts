@@ -14,17 +14,19 @@ import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../../core/storage.ts';
 import { deleteMarked } from './blocked.ts';
-import { type Change, changeOf, commit } from './commit.ts';
+import { changeOf, commit } from './commit.ts';
 import { Compactor } from './compactor.ts';
 import { Damage } from './damage.ts';
 import { Entries, readKey } from './keys.ts';
 import { commitDropped, forgetLastCommits, LastCommits } from './last-commits.ts';
 import { Log } from './log.ts';
+import { convert } from './migrations/conversion.ts';
+import { isUpgraded } from './migrations/reader.ts';
 import { refuseBeforeUpgrade, upgrade } from './migrations/upgrade.ts';
 import { readAll } from './opening.ts';
 import { withDatabase } from './peek.ts';
+import { Reserve } from './reserve.ts';
 import { deletes } from './rows.ts';
-import { hasLog } from './schema.ts';
 import { databaseVersion } from './version.ts';
 import { isFull } from './writing.ts';
 
@@ -57,6 +59,7 @@ export class IdbStorage implements StoragePort {
   #log: Log | undefined;
   #entries: Entries | undefined;
   #compactor: Compactor | undefined;
+  #reserve = new Reserve();
   #lastCommits: LastCommits | undefined;
   /** Set from `pagehide` on. The page may get no further event, so a commit cannot wait for the one before, and gets a copy. */
   #isEnding = false;
@@ -106,6 +109,7 @@ export class IdbStorage implements StoragePort {
       const log = new Log(database, this.damage);
       log.onProgress = onProgress;
       this.#log = log;
+      this.#reserve = new Reserve();
       this.#onLost = onLost;
       this.#entries = new Entries(log);
       const reading = readAsOwner(log, this.#entries);
@@ -116,7 +120,11 @@ export class IdbStorage implements StoragePort {
       this.#hasOpened = true;
       this.#lastCommits = new LastCommits(this.#name, opened, () => this.#isEnding);
       // A database with an heir is about to be deleted.
-      if (this.#heir === undefined && hasLog(database)) this.#compactor = new Compactor(log);
+      if (this.#heir === undefined && isUpgraded(database))
+        this.#compactor = new Compactor(log, this.#reserve, () => {
+          if (!log.isEmpty) this.#reserve.ensure();
+          return convert(log);
+        });
       return opened;
     } catch (error) {
       this.#forget(database);
@@ -234,32 +242,37 @@ export class IdbStorage implements StoragePort {
     if (this.#log !== log) throw failure(notOpen());
     this.#nextGroup = undefined;
     try {
-      if (!hasLog(log.database)) await refuseBeforeUpgrade(log.database);
+      if (!isUpgraded(log.database)) await refuseBeforeUpgrade(log.database);
       const change = changeOf(log, batches);
+      const hasDeletes = change.rows.some(deletes);
       const hasKeys = change.rows.length > 0;
-      const done = commit(log, change, (transaction) => {
-        this.#transaction = transaction;
-        if (hasKeys) this.keyCommits += 1;
-      }).catch((error: unknown) => this.#commitToPages(log, change, error));
+      if (hasKeys && !hasDeletes && this.#reserve.isMissing && !this.#isEnding) await this.#restoreReserve();
+      const append = (): Promise<void> =>
+        commit(log, change, (transaction) => {
+          this.#transaction = transaction;
+          if (hasKeys) this.keyCommits += 1;
+        });
+      const done = append().catch(async (error: unknown) => {
+        if (!hasDeletes) throw error;
+        await this.#reserve.spend(error);
+        // At the end of the page, a later commit may be in the log already.
+        if (this.#isEnding) throw error;
+        await append();
+      });
       this.#lastCommits?.add({ batches, number: log.lastNumber }, done);
       await done;
-      if (hasKeys) this.#compactor?.committed(change.rows.some(deletes));
+      if (hasKeys && this.#compactor) this.#reserve.ensure();
+      this.#compactor?.committed(hasDeletes);
     } catch (error) {
       this.#compactor?.refused(error);
       throw this.#failureOf(log.database, error);
     }
   }
 
-  /** A full disk must still take the deletes that free it ([STO-41]). Throws the error of any other commit again. */
-  async #commitToPages(log: Log, change: Change, error: unknown): Promise<void> {
-    const compactor = this.#compactor;
-    if (!compactor || !isFull(error) || !change.rows.some(deletes)) throw error;
-    await compactor.ended();
-    // At the end of the page, a later commit may be in the log already.
-    if (this.#isEnding || this.#log !== log) throw error;
-    await compactor.commit(change);
-    // Other tabs may have read the database since the commit that failed.
-    this.keyCommits += 1;
+  async #restoreReserve(): Promise<void> {
+    await this.#reserve.restore();
+    // A later commit may have passed this one meanwhile.
+    if (this.#isEnding) throw new StorageFailure('full', freeSpace);
   }
 
   /** Turns the error into a StorageFailure. If the connection takes no more transactions, it is lost, as after its `close` event. */
@@ -306,6 +319,8 @@ function abort(transaction: IDBTransaction | undefined): void {
 
 const heldOpen = 'another tab has this database open, and does not close it: close the other tabs of this page';
 
+const freeSpace = 'free space on this device, then reload this page';
+
 const newer = 'the database was written by a newer version of this page: reload this page to get that version';
 
 const forbidden = 'this browser lets the page store nothing: allow cookies and site data, or leave the private window';
@@ -317,7 +332,7 @@ function failure(error: unknown): StorageFailure {
   const { name, message }: { name?: unknown; message?: unknown } = Object(error);
   // Browsers leave the message of some errors empty.
   const cause = message === '' ? name : error;
-  if (isFull(error)) return new StorageFailure('full', 'free space on this device, then reload this page');
+  if (isFull(error)) return new StorageFailure('full', freeSpace);
   if (name === 'VersionError') return new StorageFailure('failed', new StorageError(newer, { reason: 'newer' }));
   // Chromium reports blocked site data as an UnknownError.
   if (name === 'SecurityError' || /denied permission/.test(String(message)))

@@ -20,10 +20,8 @@ export const summaryOf = (name: string, key: string): Promise<Summary> =>
     const notes = readNotes(log, false);
     const [{ history }] = await Promise.all([notes, log.open(notes, key)]);
     const row = await log.find(key);
-    const hasRows = log.spans.length > 0 || [...log.tail.values()].some(({ kind }) => kind !== 'removed');
-    const hasKeys = hasRows || log.earlier !== undefined;
     return {
-      isUnused: !hasKeys && log.damage.unsynced.length === 0 && isOfOneFounder(history),
+      isUnused: log.isEmpty && log.damage.unsynced.length === 0 && isOfOneFounder(history),
       values: row && hasEntry(row) ? [...decode(row).values.values()].filter((value) => ArrayBuffer.isView(value)) : [],
     };
   });

@@ -1,4 +1,8 @@
-/** Write transactions of a node's database. The invariant: each is committed in the task that begins it, and reads nothing ([ID-12]). */
+/**
+ * Write transactions. The invariants: each reads nothing, and makes all its requests in the task that begins it ([ID-12]). It counts as
+ * stored only if each request has succeeded ([STO-1]).
+ */
+import { isFirefox } from '../engine.ts';
 import { endOf } from './reading.ts';
 
 /** `fill` makes all requests. Resolves at the `complete` event. If `isStrict`, the browser flushes to the disk before that. */
@@ -8,11 +12,11 @@ export async function writeAtOnce(
   isStrict: boolean,
   fill: (transaction: IDBTransaction) => void,
 ): Promise<void> {
-  const transaction = database.transaction(stores, 'readwrite', { durability: isStrict ? 'strict' : 'relaxed' });
+  const transaction = beginWriting(database, stores, isStrict);
   const ended = endOf(transaction);
   try {
     fill(transaction);
-    transaction.commit();
+    commitEarly(transaction);
   } catch (error) {
     // Without this the writes before the one that failed would be committed.
     ended.catch(() => undefined);
@@ -20,6 +24,26 @@ export async function writeAtOnce(
     throw error;
   }
   await ended;
+}
+
+/**
+ * Lets the browser end the transaction without its tab, which may be frozen or closed by then. After `commit`, Firefox aborts only if the
+ * last request has failed, and stores the others. So there, a write ends when the tab has taken all answers.
+ */
+export function commitEarly(transaction: Pick<IDBTransaction, 'mode' | 'commit'>): void {
+  if (transaction.mode === 'readonly' || !isFirefox()) transaction.commit();
+}
+
+/**
+ * After a quota error, Firefox gives the next transaction the mode `cleanup`. That one refuses each put, and frees the space of SQLite's
+ * journal if it has a request. So it gets one that changes nothing: no record has the key ''.
+ */
+function beginWriting(database: IDBDatabase, stores: readonly string[], isStrict: boolean): IDBTransaction {
+  const begin = () => database.transaction(stores, 'readwrite', { durability: isStrict ? 'strict' : 'relaxed' });
+  const first = begin();
+  if (String(first.mode) !== 'cleanup') return first;
+  for (const store of stores) first.objectStore(store).delete('');
+  return begin();
 }
 
 export const isFull = (error: unknown): boolean => Object(error).name === 'QuotaExceededError';

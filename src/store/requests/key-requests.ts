@@ -54,6 +54,9 @@ const readOnly =
 
 const noSpace = 'this change was not saved, since the device has no space left: free some, then try again';
 
+const noSpaceToDelete =
+  'nothing was deleted, since the device has no space left even for that: free some outside of this room, then try again';
+
 /** A write replaces only what its read has found. If the read has given up on silent nodes, or lacks the caller's own `r`, it may have missed a write that met its quorum ([REQ-5]). */
 const afterRead = ({ hasGivenUp, quorum }: GetOutcome, r: number | undefined, receipt: Receipt): Receipt =>
   hasGivenUp || (r && quorum === 'under') ? { ...receipt, quorum: 'under' } : receipt;
@@ -191,7 +194,7 @@ export class KeyRequests {
     // The core waits for the keeper alone ([KEEP-13]). A larger W also needs the tabs behind it.
     if (w > 2 && this.#awaitsKeeper(key)) await this.#keeperLink(signal);
     const send = () => this.#driver.request(request, signal, undefined, isBulk, this.#namerOf(request, number));
-    return this.#receiptIn(key, await (kind === 'delete' ? this.writes.afterEdits(call, signal, send) : send()));
+    return this.#receiptIn(request, await (kind === 'delete' ? this.writes.afterEdits(call, signal, send) : send()));
   }
 
   /** Without a value, it is a delete. */
@@ -213,10 +216,10 @@ export class KeyRequests {
     return (dot) => this.#deletes.named(key, { call, dot, deleted, replaces: context.seen });
   }
 
-  #receiptIn(key: string, reply: ClientReply): Receipt {
+  #receiptIn({ key, deleted }: PutRequest, reply: ClientReply): Receipt {
     const { outcome } = expectReply(reply, 'put');
     if (!outcome.ok && outcome.error === 'storage' && this.#driver.alarms().some(({ code }) => code === 'storage-full'))
-      throw new StorageError(noSpace, { reason: 'full' });
+      throw new StorageError(deleted ? noSpaceToDelete : noSpace, { reason: 'full' });
     const receipt = receiptOf(key, outcome);
     if (outcome.ok) this.session.saw(key, outcome.context);
     return receipt;
@@ -248,7 +251,7 @@ export class KeyRequests {
     const tell = (reply: ClientReply): void => {
       let receipt: Receipt;
       try {
-        receipt = this.#receiptIn(put.key, reply);
+        receipt = this.#receiptIn(request, reply);
       } catch (error) {
         return put.failed(error);
       }

@@ -16,7 +16,10 @@ export interface SyncState {
   readonly saving?: boolean;
   /** Set if this tab cannot save: its store has closed, its disk refuses writes, or a document is too large ([SYNC-18]). A page must then say neither "saved" nor "saving". */
   readonly stopped?: true | undefined;
-  /** Set if this tab's database was deleted or has damaged records ([SYNC-18]). `saved` does not cover the writes of a deleted database. */
+  /**
+   * Set if this tab's database was deleted or has damaged records ([SYNC-18]). `saved` does not cover the writes of a deleted database.
+   * If damage has cost an unsynced write, it stays set after a reload, until `dismissLoss`.
+   */
   readonly lost?: true | undefined;
   /**
    * The number of keys with a write or delete of this device that no other device is known to have ([SYNC-1]). If the room asks for a
@@ -95,6 +98,8 @@ export interface Sync {
    * meets another one. Rejects with a ClosedError, or the signal's reason.
    */
   whenSynced(options?: { signal?: AbortSignal | undefined }): Promise<void>;
+  /** Ends `lost`, once the user has seen it. The damaged bytes stay on the disk. Rejects with a ClosedError. */
+  dismissLoss(): Promise<void>;
   /** The unsynced keys, deleted ones too. The set does not change. */
   keys(): ReadonlySet<string>;
   /** The other devices that are members of the ring or within reach. */

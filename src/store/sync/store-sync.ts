@@ -35,6 +35,7 @@ export interface SyncHost {
   isDiskRefusing(): boolean;
   hasLostData(): boolean;
   hasLostUnsynced(): boolean;
+  dismissLoss(): Promise<void>;
   /** The node's clock, in ms. */
   now(): number;
 }
@@ -67,6 +68,11 @@ export class StoreSync {
       return this.#subscribers.add(listener);
     },
     whenSynced: (options = {}) => this.#whenSynced(options),
+    dismissLoss: async () => {
+      this.#host.closed.throwIfAborted();
+      await this.#host.dismissLoss();
+      this.changed();
+    },
     keys: () => (this.#keys ??= new Set(this.#host.keys.keys())),
     devices: () => devicesOf(this.#host.view()),
   };
@@ -122,7 +128,7 @@ export class StoreSync {
       saving: this.#host.keys.saving.hasWrites || (isDiskSlow && this.#host.keys.size > 0),
       stopped:
         this.#host.closed.aborted || this.#host.isDiskRefusing() || this.#host.keys.saving.isRefusing || undefined,
-      lost: this.#host.hasLostData() || undefined,
+      lost: this.#host.hasLostData() || this.#host.hasLostUnsynced() || undefined,
       unsynced: this.#host.keys.size,
       reach,
       server: reach === 'keeper' ? undefined : trouble,

@@ -7,7 +7,7 @@
  *   4   meta, entries, values   deleted keys under `[key]`; packed lists; checksums from 1.8.0 on
  *   5   those of schema.ts      the log. `earlier entries` has the records that compaction has yet to move
  *
- * The invariant: the change of the version touches no key, so it takes little time and space. earlier-records.ts reads the keys.
+ * The invariant: the change of the version touches no key, so it takes little time and space. reader.ts reads the keys.
  *
  * Version 5 has `entries` and no `meta` on purpose. In a tab of 1.8.0, `eraseRoom` then fails, instead of finding no unsynced write.
  */
@@ -15,8 +15,8 @@ import { StorageFailure } from '../../../api/ports.ts';
 import { resultOf } from '../reading.ts';
 import { recordBytes } from '../records.ts';
 import { createStores } from '../schema.ts';
-import { writeAtOnce } from '../writing.ts';
-import { earlierEntries } from './earlier-records.ts';
+import { commitEarly, writeAtOnce } from '../writing.ts';
+import { earlierEntries } from './reader.ts';
 import { historyFromOne } from './version-one.ts';
 
 const newNames = { meta: 'notes', clocks: earlierEntries, entries: earlierEntries };
@@ -39,7 +39,7 @@ export function upgrade(database: IDBDatabase, transaction: IDBTransaction, from
   // The packed lists were copies of the records.
   notes.delete('packed');
   notes.delete(IDBKeyRange.bound(['pack'], ['pack', []]));
-  transaction.commit();
+  commitEarly(transaction);
 }
 
 /** Fails a write to a database whose upgrade the disk has refused. If the disk takes writes by now, the database counts as lost, so that its node opens it again. */

@@ -1,5 +1,5 @@
 /**
- * Reads the records of databases 1 to 4 as rows, which compaction then moves into pages ([STO-4]). Their tab may still be open.
+ * The one reader of databases 1 to 4: it gives their notes and records in the present shapes ([STO-4]). Their tab may still be open.
  *
  *   entries   key                     → the entry, with its short `values`, the checksums of its `large` ones, and its own `checksum`
  *             [key]                   → the entry of a deleted key. It is outdated if `key` has a record too
@@ -15,7 +15,6 @@ import { checksumOf, isIntact } from '../checksums.ts';
 import type { Damage, Finding } from '../damage.ts';
 import { readAtOnce, readRecords, unreadable } from '../reading.ts';
 import { type Row, rowOf } from '../rows.ts';
-import { hasLog } from '../schema.ts';
 import { entryFromOne, historyFromOne } from './version-one.ts';
 
 export const earlierEntries = 'earlier entries';
@@ -24,61 +23,63 @@ export const earlierEntries = 'earlier entries';
 const allMoved = 0;
 
 /** Records that one transaction reads. */
-const pageLength = 500;
+const partLength = 500;
 
 type Stored = readonly [key: IDBValidKey, record: unknown];
 
-export const notesStoreOf = (database: IDBDatabase): string => (hasLog(database) ? 'notes' : 'meta');
+/** Whether the database has the object stores of schema.ts. */
+export const isUpgraded = (database: IDBDatabase): boolean => database.objectStoreNames.contains('spares');
+
+export const notesStoreOf = (database: IDBDatabase): string => (isUpgraded(database) ? 'notes' : 'meta');
 
 /** The stored history in its present shape. */
 export const historyIn = (database: IDBDatabase, history: unknown): unknown =>
   database.version === 1 && Array.isArray(history) ? historyFromOne(history) : history;
 
 const entriesStoreOf = (database: IDBDatabase): string | undefined =>
-  (hasLog(database) ? [earlierEntries] : ['entries', 'clocks']).find((name) =>
+  (isUpgraded(database) ? [earlierEntries] : ['entries', 'clocks']).find((name) =>
     database.objectStoreNames.contains(name),
   );
 
-/** The records of an earlier build. Their rows lie below those of the log, and compaction moves them into pages ([STO-4]). */
+/** The records of an earlier build. Their rows lie below those of the log, until compaction or conversion.ts moves them into segments ([STO-4]). */
 export interface Earlier {
   readonly rows: readonly Row[];
   /** The object stores that `remove` and `finish` change. */
   readonly stores: readonly string[];
-  remove(transaction: IDBTransaction, keys: readonly string[]): void;
-  /** Gets the last transaction of the compaction. */
+  /** Gets the transaction that stores these rows in segments. */
+  remove(transaction: IDBTransaction, rows: readonly Row[]): void;
+  /** Gets a transaction after all rows are moved. */
   finish(transaction: IDBTransaction): void;
-  /** Whether the owner has committed that transaction since. These rows would then hide newer ones in the pages. */
-  isFinished(): Promise<boolean>;
 }
 
 /** Whether `readEarlier` may find records. */
-export const hasEarlier = (database: IDBDatabase): boolean => entriesStoreOf(database) !== undefined;
+export const mayHaveEarlier = (database: IDBDatabase): boolean => entriesStoreOf(database) !== undefined;
 
 /** Undefined if nothing is left to move. `only`: no other key is wanted, and no compaction follows. */
 export async function readEarlier(
   database: IDBDatabase,
   damage: Damage,
   only?: string,
-  onPage?: () => void,
+  onProgress?: () => void,
 ): Promise<Earlier | undefined> {
   const store = entriesStoreOf(database);
   if (store === undefined) return undefined;
   // A frozen tab may hold up the notes, and still lends its files ([ID-13]).
   const [first, copies] = await Promise.all([
-    readPage(database, store, undefined, only === undefined ? pageLength : 1),
+    readPart(database, store, undefined, only === undefined ? partLength : 1),
     only === undefined ? readCopies(database) : [],
   ]);
   if (first[0]?.[0] === allMoved || first.length + copies.length === 0) return undefined;
-  const pages = only === undefined ? pagesFrom(first, database, store) : [readEach(database, store, [only, [only]])];
-  const { rows, damaged } = await rowsOf(pages, onPage);
+  const parts = only === undefined ? partsFrom(first, database, store) : [readEach(database, store, [only, [only]])];
+  const { rows, damaged } = await rowsOf(parts, onProgress);
   const findings = await Promise.all(damaged.map((each) => findingOf(database, each, copies)));
   for (const finding of [...copies.map(findingOfCopy), ...findings]) damage.found(finding);
   return {
     rows,
     stores: [earlierEntries, 'notes'],
-    remove(transaction, keys) {
+    remove(transaction, moved) {
       const records = transaction.objectStore(earlierEntries);
-      for (const key of keys) for (const place of [[key], key]) records.delete(place);
+      for (const { key } of moved) for (const place of [[key], key]) records.delete(place);
     },
     finish(transaction) {
       const records = transaction.objectStore(earlierEntries);
@@ -86,23 +87,20 @@ export async function readEarlier(
       else records.clear();
       for (const [key] of copies) transaction.objectStore('notes').delete(key);
     },
-    isFinished: async () => first.length > 0 && isMoved(await readPage(database, store, undefined, 1)),
   };
 }
 
-const isMoved = ([first]: readonly Stored[]): boolean => first === undefined || first[0] === allMoved;
-
-/** The pages are in the order of IndexedDB, in which arrays follow all texts. */
+/** The parts are in the order of IndexedDB, in which arrays follow all texts. */
 async function rowsOf(
-  pages: AsyncIterable<Stored[]> | Promise<Stored[]>[],
-  onPage?: () => void,
+  parts: AsyncIterable<Stored[]> | Promise<Stored[]>[],
+  onProgress?: () => void,
 ): Promise<{ rows: Row[]; damaged: Stored[] }> {
   const met = new Set<string>();
   const rows: Row[] = [];
   const damaged: Stored[] = [];
-  for await (const page of pages) {
-    onPage?.();
-    for (const [place, record] of page) {
+  for await (const part of parts) {
+    onProgress?.();
+    for (const [place, record] of part) {
       const key = keyAt(place);
       if (record === undefined || met.has(key)) continue;
       met.add(key);
@@ -133,7 +131,7 @@ function intactRowOf(key: string, record: unknown): Row | undefined {
 async function findingOf(database: IDBDatabase, [place, stored]: Stored, copies: readonly Stored[]): Promise<Finding> {
   const name = keyAt(place);
   const record = stored === unreadable ? undefined : stored;
-  const values = await readPage(database, 'values', IDBKeyRange.bound([name], [name, []]));
+  const values = await readPart(database, 'values', IDBKeyRange.bound([name], [name, []]));
   const bytes = [record, values.flatMap(([, value]) => bytesOf(value) ?? [])];
   const checksum = checksumOrZero(name, record);
   const isCopy = ([, copy]: Stored): boolean => checksumOrZero(name, recordIn(copy)) === checksum;
@@ -163,24 +161,24 @@ function serialsOf(record: unknown): Finding['serials'] {
 
 /** Leaves out the copies that the browser cannot read, which then stay where they are. */
 async function readCopies(database: IDBDatabase): Promise<Stored[]> {
-  const copies = await readPage(database, notesStoreOf(database), IDBKeyRange.bound(['damaged'], ['damaged', []]));
+  const copies = await readPart(database, notesStoreOf(database), IDBKeyRange.bound(['damaged'], ['damaged', []]));
   return copies.filter(([, bytes]) => bytes !== unreadable);
 }
 
-async function* pagesFrom(first: Stored[], database: IDBDatabase, store: string): AsyncGenerator<Stored[], void> {
-  for (let page: Stored[] | undefined = first; page !== undefined;) {
-    const last: Stored | undefined = page[pageLength - 1];
-    // The browser reads the next page while the caller works on this one.
+async function* partsFrom(first: Stored[], database: IDBDatabase, store: string): AsyncGenerator<Stored[], void> {
+  for (let part: Stored[] | undefined = first; part !== undefined;) {
+    const last: Stored | undefined = part[partLength - 1];
+    // The browser reads the next part while the caller works on this one.
     const next: Promise<Stored[]> | undefined =
-      last && readPage(database, store, IDBKeyRange.lowerBound(last[0], true), pageLength);
+      last && readPart(database, store, IDBKeyRange.lowerBound(last[0], true), partLength);
     next?.catch(() => undefined);
-    yield page;
-    page = await next;
+    yield part;
+    part = await next;
   }
 }
 
 /** One damaged record fails the request for all, so each is then read by itself ([STO-14]). */
-async function readPage(database: IDBDatabase, store: string, range?: IDBKeyRange, count?: number): Promise<Stored[]> {
+async function readPart(database: IDBDatabase, store: string, range?: IDBKeyRange, count?: number): Promise<Stored[]> {
   const askForKeys = (transaction: IDBTransaction) => [transaction.objectStore(store).getAllKeys(range, count)];
   const [keys, records] = (await readAtOnce(database, [store], (transaction) => [
     ...askForKeys(transaction),

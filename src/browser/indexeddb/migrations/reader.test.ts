@@ -6,15 +6,17 @@ import { type Dot, dotName } from '../../../core/ids.ts';
 import type { Entry, StoredEntries, Write } from '../../../core/storage.ts';
 import type { NodeData } from '../../../runtime/host.ts';
 import { checksumOf, withChecksum } from '../checksums.ts';
-import { compact } from '../compaction.ts';
+import { moveToSegments } from '../compaction.ts';
+import { jobsEnded } from '../compactor.fixture.ts';
 import { contentsOf } from '../contents.ts';
 import { peek, peekKey } from '../peek.ts';
 import { IdbStorage } from '../storage.ts';
 import { summaryOf } from '../summary.ts';
 import { unsyncedIn } from '../unsynced.ts';
-import * as earlierRecords from './earlier-records.ts';
+import * as earlierRecords from './reader.ts';
 
 vi.mock('../compaction.ts', { spy: true });
+vi.mock('../compactor.ts', { spy: true });
 vi.setConfig({ testTimeout: 120_000 });
 
 const name = 'tabring/pantry/aaaaaaaaaaaa';
@@ -88,13 +90,13 @@ async function writeEarlier(contents: Contents, further: Further = []): Promise<
 }
 
 async function contentsIn({ stored, read }: NodeData): Promise<Contents> {
-  const pages: StoredEntries[] = [stored.entries];
-  for await (const page of stored.rest ?? []) pages.push(page);
+  const parts: StoredEntries[] = [stored.entries];
+  for await (const part of stored.rest ?? []) parts.push(part);
   const withValues = async ([key, entry]: StoredEntries[number]) => {
     const { values } = await read({ id: 1, key, dots: entry.live.map(({ dot }) => dot), withEntry: false });
     return [key, [entry, values]] as const;
   };
-  return new Map(await Promise.all(pages.flat().map(withValues)));
+  return new Map(await Promise.all(parts.flat().map(withValues)));
 }
 
 /** Compares texts, since a comparison of so many objects takes seconds. */
@@ -121,12 +123,12 @@ async function open(onLost = ignore) {
   };
 }
 
-/** Lets the compaction run that follows an opening. Returns whether there was one. */
+/** Lets the jobs run that follow an opening. Returns whether one has moved rows. */
 async function compacted(): Promise<boolean> {
-  vi.mocked(compact).mockClear();
+  vi.mocked(moveToSegments).mockClear();
   vi.advanceTimersByTime(1000);
-  const outcomes = await Promise.allSettled(vi.mocked(compact).mock.results.map(({ value }) => value));
-  return outcomes.length > 0;
+  await jobsEnded();
+  return vi.mocked(moveToSegments).mock.calls.length > 0;
 }
 
 async function recordsIn(store: string): Promise<[IDBValidKey, unknown][]> {
@@ -135,6 +137,8 @@ async function recordsIn(store: string): Promise<[IDBValidKey, unknown][]> {
   database.close();
   return keys.map((key, at) => [key, records[at]]);
 }
+
+const notes = async () => (await recordsIn('notes')).map(([key]) => key).filter((key) => key !== 'sidecars');
 
 const unsyncedKeys = async (): Promise<string[]> => {
   const { states, damaged } = await unsyncedIn(name);
@@ -169,6 +173,7 @@ async function edit(storage: IdbStorage, contents: Contents): Promise<void> {
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }));
 afterEach(async () => {
   vi.restoreAllMocks();
+  vi.unstubAllGlobals();
   await Promise.all(storages.splice(0).map((storage) => storage.close()));
   vi.useRealTimers();
   await deleteDB(name);
@@ -180,13 +185,13 @@ const faults: Record<string, (at: number, number: number) => string | undefined>
   'the disk refuses one commit': (at, number) => (number === at ? 'QuotaExceededError' : undefined),
 };
 
-/** The upgrade, the epoch, the copy of the damage, an edit, and two steps of compaction. */
-const steps = [1, 2, 3, 4, 5, 6];
+/** The upgrade, the epoch, the copy of the damage, an edit, a sweep of two steps, and a conversion of four. */
+const steps = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
 test.for(Object.keys(faults).flatMap((fault) => steps.map((at) => [fault, at] as const)))(
   '[STO-4] if %s at step %i, each reader finds all data, and the next opening finishes the migration',
   async ([fault, at]) => {
-    const contents = contentsWith(2100);
+    const contents = contentsWith(600);
     const bytes = damagedRecord('changed', 14);
     await writeEarlier(contents, [['entries', 'changed', bytes]]);
     const disk = failCommits((number) => faults[fault]?.(at, number));
@@ -206,7 +211,7 @@ test.for(Object.keys(faults).flatMap((fault) => steps.map((at) => [fault, at] as
     await second.storage.close();
 
     expect(await recordsIn(earlierRecords.earlierEntries)).toEqual([]);
-    expect((await recordsIn('notes')).map(([key]) => key)).toEqual(['alive', 'epoch', 'storeId']);
+    expect(await notes()).toEqual(['alive', 'epoch', 'storeId']);
     expect((await recordsIn('damaged')).map(([, kept]) => kept)).toEqual([[bytes, []]]);
     const third = await open();
     expect([await third.contents(), await unsyncedKeys()]).toEqual([textOf(contents), unsynced]);
@@ -215,12 +220,30 @@ test.for(Object.keys(faults).flatMap((fault) => steps.map((at) => [fault, at] as
 );
 
 test('[STO-4] those are all steps of the migration', async () => {
-  const contents = contentsWith(2100);
+  const contents = contentsWith(600);
   await writeEarlier(contents, [['entries', 'changed', damagedRecord('changed', 14)]]);
   const disk = failCommits(() => undefined);
   await edit((await open()).storage, contents);
   await compacted();
   expect(disk.commits).toBe(steps.length);
+});
+
+test('[STO-4] without enough space, the earlier records stay, and take edits and deletes until a visit has space', async () => {
+  const contents = contentsWith(600);
+  await writeEarlier(contents);
+  vi.stubGlobal('navigator', { storage: { estimate: async () => ({ quota: 1_100_000, usage: 1_000_000 }) } });
+  const first = await open();
+  await edit(first.storage, contents);
+  await compacted();
+  await first.storage.close();
+  const left = (await recordsIn(earlierRecords.earlierEntries)).map(([key]) => key);
+  expect([left.includes('todo/1'), left.includes('todo/2')]).toEqual([false, true]);
+  expect(await peeked()).toEqual(textOf(contents));
+
+  vi.unstubAllGlobals();
+  await open();
+  await compacted();
+  expect([await recordsIn(earlierRecords.earlierEntries), await peeked()]).toEqual([[], textOf(contents)]);
 });
 
 test('[STO-4] [STO-30] a database whose upgrade is refused fails writes as full, and asks to be opened again once there is space', async () => {
@@ -257,19 +280,21 @@ test('[STO-4] [ID-11] [ID-13] other tabs read the database of an open tab of ver
   owner.close();
 });
 
-test('[STO-4] [ID-11] if the owner finishes the migration while another tab reads, that tab finds the newer rows', async () => {
-  const contents = contentsWith(3);
-  await writeEarlier(contents);
-  await edit((await open()).storage, contents);
-  // The reader has the earlier records when it asks for the log.
-  const { readEarlier } = earlierRecords;
-  vi.spyOn(earlierRecords, 'readEarlier').mockImplementationOnce(async (...given) => {
-    const earlier = await readEarlier(...given);
-    expect(await compacted()).toBe(true);
-    return earlier;
-  });
-  expect(await peeked()).toEqual(textOf(contents));
-});
+test.for(['before', 'after'])(
+  '[STO-4] [ID-11] if the owner converts %s another tab has read the earlier records, that tab finds all rows',
+  async (when) => {
+    const contents = contentsWith(3);
+    await writeEarlier(contents);
+    await edit((await open()).storage, contents);
+    const { readEarlier } = earlierRecords;
+    vi.spyOn(earlierRecords, 'readEarlier').mockImplementationOnce(async (...given) => {
+      const earlier = when === 'after' ? await readEarlier(...given) : undefined;
+      expect(await compacted()).toBe(true);
+      return earlier ?? readEarlier(...given);
+    });
+    expect(await peeked()).toEqual(textOf(contents));
+  },
+);
 
 test('[STO-4] [STO-43] damage that 1.8.0 has reported keeps its bytes, raises no alarm, and holds up an erasure only if it is unsynced', async () => {
   const [synced, unsynced] = [damagedRecord('synced', 7), damagedRecord('unsynced', 14)];
@@ -286,7 +311,7 @@ test('[STO-4] [STO-43] damage that 1.8.0 has reported keeps its bytes, raises no
   await compacted();
   expect([storage.damage.count, [...new Set(await unsyncedKeys())]]).toEqual([0, ['unsynced']]);
   expect((await recordsIn('damaged')).map(([, kept]) => kept)).toEqual(expect.arrayContaining(copies));
-  expect((await recordsIn('notes')).map(([key]) => key)).toEqual(['alive', 'epoch', 'storeId']);
+  expect(await notes()).toEqual(['alive', 'epoch', 'storeId']);
 });
 
 test('[STO-4] [STO-43] a damaged record uncovers no earlier delete, and the copy has its long values', async () => {
