@@ -3,21 +3,7 @@ import { expect } from '@playwright/test';
 import { limits } from '../../src/core/limits.ts';
 import { Firefox } from '../support/firefox.ts';
 import { skip, test } from '../support/fixtures.ts';
-import { launchOptionsWithout } from '../support/launch.ts';
-
-// Chromium names its addresses by mDNS unless it is told otherwise, and Firefox would have to ask the network for them.
-const plain = launchOptionsWithout('WebRtcHideLocalIpsWithMdns');
-test.use({ launchOptions: { ...plain, args: [...plain.args, '--allow-loopback-in-peer-connection'] } });
-
-/** A Playwright page, or the tab of a Firefox. */
-interface AnyTab {
-  evaluate<R>(expression: string): Promise<R>;
-  reload(): Promise<unknown>;
-}
-
-/** Calls the function in the tab. It may use nothing from outside except its argument. */
-const call = <A, R>(tab: AnyTab, work: (argument: A) => R, argument: A): Promise<Awaited<R>> =>
-  tab.evaluate(`(${work})(${JSON.stringify(argument)})`);
+import { Restartable } from '../support/restartable.ts';
 
 /** Runs in the page: all elements, also those in shadow roots. */
 function elementsIn(root: ParentNode): HTMLElement[] {
@@ -27,7 +13,7 @@ function elementsIn(root: ParentNode): HTMLElement[] {
 
 /** Calls the function in the tab, with the elements that match the selector. */
 const withElements = <R>(
-  tab: AnyTab,
+  tab: Restartable,
   selector: string,
   work: (found: HTMLElement[], text: string) => R,
   text = '',
@@ -37,7 +23,7 @@ const withElements = <R>(
   );
 
 /** Waits for a link or button with this name, and presses it once. */
-async function press(tab: AnyTab, name: string): Promise<void> {
+async function press(tab: Restartable, name: string): Promise<void> {
   const click = (controls: HTMLElement[], name: string): boolean => {
     const control = controls.find((each) => (each.ariaLabel ?? each.textContent)?.trim() === name);
     control?.click();
@@ -46,25 +32,25 @@ async function press(tab: AnyTab, name: string): Promise<void> {
   await expect.poll(() => withElements(tab, 'a, button:enabled', click, name), `a control "${name}"`).toBe(true);
 }
 
-const expectHealth = (tab: AnyTab, text: string): Promise<void> =>
+const expectHealth = (tab: Restartable, text: string): Promise<void> =>
   expect.poll(() => withElements(tab, '[data-testid=health]', ([health]) => health?.textContent ?? '')).toContain(text);
 
-const expectCart = (tab: AnyTab, items: readonly string[]): Promise<void> =>
+const expectCart = (tab: Restartable, items: readonly string[]): Promise<void> =>
   expect
     .poll(() => withElements(tab, 'li.line', (lines) => lines.map((line) => line.dataset.item).sort()))
     .toEqual(items);
 
-const nodeOf = (tab: AnyTab): Promise<string> => tab.evaluate('tabring.view().self.id');
+const nodeOf = (tab: Restartable): Promise<string> => tab.evaluate('tabring.view().self.id');
 
-test('[NET-1] [SEC-1] [ID-1] Firefox and Chromium share a cart through a partition and a reload, and values of 1 MiB', async ({
-  page: chromium,
+test('[NET-1] [SEC-1] [ID-1] Firefox and Chromium share a cart through a partition, a reload and a restart, and values of 1 MiB', async ({
   server,
 }) => {
   const reason = Firefox.unavailable();
   if (reason !== undefined) return skip(reason);
   test.setTimeout(300_000);
-  await using firefox = await Firefox.start();
-  const both: readonly AnyTab[] = [firefox, chromium];
+  await using firefox = await Restartable.start('Firefox');
+  await using chromium = await Restartable.start('Chromium');
+  const both: readonly Restartable[] = [firefox, chromium];
 
   await test.step('Chromium joins by the invitation of Firefox', async () => {
     await firefox.goto(server.url);
@@ -111,14 +97,24 @@ test('[NET-1] [SEC-1] [ID-1] Firefox and Chromium share a cart through a partiti
       const value = Array.from({ length: length / 2 }, (_, at) => at)
         .join(' ')
         .slice(0, length);
-      await call(writer, async ({ key, value }) => void (await tabring.put(key, value)), { key, value });
+      await writer.call(async ({ key, value }) => void (await tabring.put(key, value)), { key, value });
       const isStoredHere = async (key: string): Promise<boolean> => {
         for await (const held of tabring.held()) if (held.key === key) return true;
         return false;
       };
-      await expect.poll(() => call(reader, isStoredHere, key)).toBe(true);
-      const values = await call(reader, async (key) => (await tabring.get(key, { r: 1 })).values, key);
+      await expect.poll(() => reader.call(isStoredHere, key)).toBe(true);
+      const values = await reader.call(async (key) => (await tabring.get(key, { r: 1 })).values, key);
       expect(values.map((read) => read === value)).toEqual([true]);
+    }
+  });
+
+  await test.step('each has the cart by itself after a restart of its browser', async () => {
+    const address = await firefox.evaluate<string>('location.href');
+    for (const browser of both) await browser.restart('quit');
+    for (const browser of both) {
+      await browser.goto(address);
+      await expectCart(browser, ['eggs', 'lemon']);
+      await browser.goto('about:blank');
     }
   });
 });

@@ -2,12 +2,13 @@
 import { build } from 'vite';
 import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 
-/** The files by their paths. The script is `/main.js`. */
-export async function bundleOf(script: string): Promise<Map<string, Uint8Array>> {
+/** The files by their paths. The script is `/main.js`. `alias`: the files that stand in for packages. */
+export async function bundleOf(script: string, alias: Record<string, string> = {}): Promise<Map<string, Uint8Array>> {
   const built = await build({
     configFile: false,
     logLevel: 'warn',
     plugins: [simplePeerPlugin()],
+    resolve: { alias },
     worker: { format: 'es' },
     build: {
       write: false,

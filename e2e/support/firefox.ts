@@ -13,6 +13,7 @@ import { networkInterfaces, tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import WebSocket from 'ws';
+import { signalTree } from './faults/processes.ts';
 import { freePort } from './free-port.ts';
 
 const answerMs = 90_000;
@@ -24,7 +25,9 @@ function findFirefox(): string | undefined {
   return process.env.FIREFOX ?? installed.find((path) => existsSync(path));
 }
 
-const preferences = (proxyPort: number): Record<string, string | number | boolean> => ({
+type Preferences = Record<string, string | number | boolean>;
+
+const preferences = (proxyPort: number): Preferences => ({
   // Candidates have plain addresses, so no mDNS query leaves the machine.
   'media.peerconnection.ice.loopback': true,
   'media.peerconnection.ice.obfuscate_host_addresses': false,
@@ -45,6 +48,10 @@ const preferences = (proxyPort: number): Record<string, string | number | boolea
 
   'app.normandy.enabled': false,
   'app.update.disabledForTesting': true,
+  // A start after a kill opens no tab, and no dialog.
+  'browser.sessionstore.resume_from_crash': false,
+  'toolkit.startup.max_resumed_crashes': -1,
+
   'browser.region.network.url': '',
   'datareporting.healthreport.uploadEnabled': false,
   'datareporting.policy.dataSubmissionEnabled': false,
@@ -66,28 +73,32 @@ interface Answer {
   };
 }
 
-/** A Firefox with a new profile and one tab. */
+/** A Firefox with one tab. */
 export class Firefox implements AsyncDisposable {
   readonly #proxy = createServer((socket) => socket.destroy());
+  /** Set if the profile ends with this browser. */
   #profile: string | undefined;
   #process: ChildProcess | undefined;
   #socket: WebSocket | undefined;
   #context = '';
   #commands = 0;
 
-  /** Why this machine cannot link a Firefox tab; undefined if it can. */
-  static unavailable(): string | undefined {
+  /** Why this machine cannot run a Firefox tab, or link it; undefined if it can. */
+  static unavailable(needsLinks = true): string | undefined {
     if (findFirefox() === undefined) return 'needs Firefox: install firefox-esr, or set FIREFOX to its path';
     const hasNetwork = Object.values(networkInterfaces()).some((addresses) =>
       addresses?.some(({ internal }) => !internal),
     );
-    return hasNetwork ? undefined : 'Firefox gathers no ICE candidates on a machine that has only loopback';
+    return hasNetwork || !needsLinks
+      ? undefined
+      : 'Firefox gathers no ICE candidates on a machine that has only loopback';
   }
 
-  static async start(): Promise<Firefox> {
+  /** Without `profile`, it gets a new one. */
+  static async start(profile?: string, further: Preferences = {}): Promise<Firefox> {
     const firefox = new Firefox();
     try {
-      await firefox.#start();
+      await firefox.#start(profile, further);
       return firefox;
     } catch (error) {
       await firefox[Symbol.asyncDispose]();
@@ -95,12 +106,12 @@ export class Firefox implements AsyncDisposable {
     }
   }
 
-  async #start(): Promise<void> {
+  async #start(given: string | undefined, further: Preferences): Promise<void> {
     const proxyPort = await freePort();
     await once(this.#proxy.listen(proxyPort, '127.0.0.1'), 'listening');
-    const profile = await mkdtemp(join(tmpdir(), 'tabring-firefox-'));
-    this.#profile = profile;
-    const lines = Object.entries(preferences(proxyPort)).map(
+    const profile = given ?? (await mkdtemp(join(tmpdir(), 'tabring-firefox-')));
+    if (given === undefined) this.#profile = profile;
+    const lines = Object.entries({ ...preferences(proxyPort), ...further }).map(
       ([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`,
     );
     await writeFile(join(profile, 'user.js'), lines.join(''));
@@ -163,6 +174,15 @@ export class Firefox implements AsyncDisposable {
       awaitPromise: true,
     });
     return JSON.parse(result?.value ?? '{}').value;
+  }
+
+  /** Ends all processes of the browser at once. No handler runs. */
+  async kill(): Promise<void> {
+    const child = this.#process;
+    if (child?.pid === undefined) return;
+    this.#socket?.terminate();
+    signalTree(child.pid, 'SIGKILL');
+    await once(child, 'exit');
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

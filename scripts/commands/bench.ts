@@ -7,6 +7,7 @@ await runSubcommand('bench', {
   load: ['bench/load/main.ts', 'the highest rate that meets the service level for two minutes, beside bare tabs'],
   failures: ['bench/failures/main.ts', 'the latency of requests while tabs fall silent, or the ring is cut'],
   rest: ['bench/rest.ts', 'the CPU time of an idle ring'],
+  disk: ['bench/disk.ts', 'the bytes that edits make the browser write and keep, beside the last releases (Linux)'],
   growth: ['bench/growth/main.ts', 'the CPU time of each feature at a usual size and at ten times that size'],
   search: ['bench/search.ts', 'the histories a minute of the search for merge bugs, beside real tabs'],
   hall: ['bench/hall.ts', 'a room of 60 real tabs'],

@@ -27,13 +27,13 @@ export class Device implements AsyncDisposable {
   readonly context: BrowserContext;
   readonly #browser: Browser;
   /** Of its main process. */
-  readonly #pid: number;
+  readonly pid: number;
 
   private constructor(profile: string, context: BrowserContext, browser: Browser, pid: number) {
     this.profile = profile;
     this.context = context;
     this.#browser = browser;
-    this.#pid = pid;
+    this.pid = pid;
   }
 
   static async start(
@@ -54,14 +54,14 @@ export class Device implements AsyncDisposable {
 
   /** Stops all processes of the browser. */
   stop(): void {
-    signalTree(this.#pid, 'SIGSTOP');
+    signalTree(this.pid, 'SIGSTOP');
   }
 
   /** Ends all processes of the browser at once, also stopped ones. No handler runs. */
   async kill(): Promise<void> {
     if (!this.#browser.isConnected()) return;
     const gone = new Promise<void>((resolve) => this.#browser.once('disconnected', () => resolve()));
-    signalTree(this.#pid, 'SIGKILL');
+    signalTree(this.pid, 'SIGKILL');
     await gone;
   }
 
