@@ -65,6 +65,9 @@ test('on a phone, the German header has one line, and the status of a cut is who
 }) => {
   const page = await browser.newPage({ locale: 'de', viewport: { width: 360, height: 640 } });
   await page.goto(server.url);
+  const heightOfStatus = async () => (await page.locator('tb-status .status').boundingBox())?.height;
+  await expect(page.locator('tb-status .note')).toContainText('simuliert');
+  const height = await heightOfStatus();
   await page.getByRole('button', { name: 'Das Netz unterbrechen' }).click();
   await expect(page.getByTestId('health')).toContainText('getrennt von');
   expect(await page.locator('tb-status *').evaluateAll(cutOffTexts)).toEqual([]);
@@ -72,6 +75,7 @@ test('on a phone, the German header has one line, and the status of a cut is who
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
   await expect(page.locator('tb-status .line > button')).toBeVisible();
   await expectWholeStatus(page);
+  expect(await heightOfStatus()).toBe(height);
   for (const width of [360, 320]) {
     await page.setViewportSize({ width, height: 640 });
     expect((await page.getByRole('banner').boundingBox())?.height).toBeLessThan(2 * 44);

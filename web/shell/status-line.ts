@@ -70,10 +70,10 @@ export class StatusLine extends LitElement {
   protected override render() {
     const { session } = this;
     if (!session) return nothing;
-    const { model, view, helpers, cutControl } = session;
+    const { model, view, helpers, classroom, cutControl } = session;
     const { level, sentence, more } = health(model);
     const isCut = model.cut !== undefined || model.isSplitting;
-    return html`<section class="status" aria-label=${msg('The room')} ?data-long=${sentence.length > shortSentence}>
+    return html`<section class="status" aria-label=${msg('The room')} ?data-long=${sentence.length > shortSentence} ?data-noted=${helpers ?? classroom}>
       ${nameField(session)}
       <div class="line" data-testid=${isCut ? 'cut-banner' : nothing}>
         <details class="dropdown" data-testid="status-details">

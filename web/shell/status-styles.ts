@@ -1,6 +1,13 @@
 /** The status line, and the alarms in its details. */
 import { css } from 'lit';
 
+/** The sentence takes the room of the name. A tap on the disc opens the name's field. */
+const onlyTheDisc = css`
+  & .who:not(:focus-within) { position: relative; flex: none; inline-size: 44px; }
+  & .who:not(:focus-within) .field { position: absolute; inline-size: 44px; opacity: 0; }
+  & .line { max-inline-size: none; min-inline-size: 0; }
+`;
+
 export const statusStyles = css`
   .status { position: relative; display: flex; align-items: center; gap: 16px; min-block-size: max(48px, 3rem); border-block: 1px solid var(--line); }
   .line { position: relative; display: flex; align-items: center; gap: 12px; flex: 1; min-inline-size: 0; }
@@ -43,11 +50,9 @@ export const statusStyles = css`
     /* The button needs the room of the name. */
     .status:has(.line > button) .who { display: none; }
   }
-  /* Only the disc stays, and a tap on it opens the name's field. */
   @media (max-width: 480px) {
-    [data-long] .who:not(:focus-within) { position: relative; flex: none; inline-size: 44px; }
-    [data-long] .who:not(:focus-within) .field { position: absolute; inline-size: 44px; opacity: 0; }
-    .status[data-long] .line { max-inline-size: none; min-inline-size: 0; }
+    .status[data-long] { ${onlyTheDisc} }
+    .line > button { inline-size: min-content; padding-block: 0; line-height: 1.1; }
   }
   /* The name shrinks before a word of the sentence breaks. */
   @media (max-width: 380px) {
@@ -55,5 +60,6 @@ export const statusStyles = css`
     .who .field { min-inline-size: 0; }
     .line:not(:has(> button)) { min-inline-size: auto; max-inline-size: calc(100% - 138px); }
     .said { overflow-wrap: break-word; }
+    .status[data-noted] { ${onlyTheDisc} }
   }
 `;

@@ -16,8 +16,8 @@ export const cartStyles = css`
   .text { display: grid; grid-template-columns: minmax(0, 1fr); padding-inline-start: 8px; line-height: 1.15; }
   .name { font-size: 0.9375rem; font-weight: 600; }
   .name, .notice span { overflow-wrap: anywhere; }
-  .about { color: var(--ink-soft); font-size: 0.75rem; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
-  [data-merged] .about { display: block; padding-block-end: 1px; color: var(--accent); overflow-wrap: anywhere; }
+  .about { color: var(--ink-soft); font-size: 0.75rem; overflow-wrap: anywhere; }
+  [data-merged] .about { padding-block-end: 1px; color: var(--accent); }
   [data-merged] .name { padding-block-start: 1px; }
   .stepper { display: inline-flex; align-items: center; }
   .line button, .line input { inline-size: var(--compact); min-block-size: var(--compact); padding: 0; border-color: transparent; background: none; }
