@@ -7,8 +7,8 @@ import type { RoomRecord } from '../src/keeper/record.ts';
 import { UsageError } from '../src/node/commands/usage-error.ts';
 import { formatInvitation, readInvitation } from '../src/room/invitations/invitation.ts';
 import { isClosed } from '../src/room/invitations/invitation-url.ts';
-import { withAdmission } from '../src/room/revocation/rotation.ts';
 import { isSecret } from '../src/room/secret/keys.ts';
+import { recoveredWith } from '../src/room/secret/later-secret.ts';
 import { isSealed, rootOf } from '../src/room/secret/sealed-secret.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { keeperAt, workerHelp } from './keeper-argument.ts';
@@ -22,12 +22,15 @@ stay revoked.
 The first form prints a recovery link. A member opens it in a browser that has used the room before.
 
 If the room is sealed and no such browser is left, a member runs the second form on their own machine.
-It prints the current invitation without contacting a server. It accepts secrets as well as links.
+It prints a working invitation without contacting a server. It accepts secrets as well as links.
+
+A recovered invitation of a sealed room reads what the old one could. Values that were written after
+a later revocation stay in the room, and only that revocation's invitation reads them.
 
   --page URL   your application's URL, used as the start of the link
   --data DIR   the folder passed to "tabring serve --keep"
   --data URL   ${workerHelp}
-  --old LINK   any earlier invitation to the room`;
+  --old LINK   the newest invitation to the room that the member has`;
 
 export async function run(args: readonly string[]): Promise<void> {
   const options = { page: { type: 'string' }, data: { type: 'string' }, old: { type: 'string' } } as const;
@@ -64,7 +67,7 @@ function printRecoveryLink(record: RoomRecord, page: string | undefined): void {
   // An application that passes the secret to `openStore` itself may use a name that no link can have.
   console.log(isClosed(record.room) ? formatInvitation(record, page) : record.secret);
   const effect = isSealed(record.secret)
-    ? 'turns any old invitation into the current one, also on a lost phone'
+    ? 'makes any old invitation work again, also on a lost phone'
     : 'is the current invitation';
   console.error(`This ${effect}. Give it only to a member whom you know.`);
 }
@@ -73,10 +76,14 @@ function renewed(old: string, recovery: string, page = /https?:[^\s#]+/.exec(old
   const [earlier = '', admission = ''] = [old, recovery].map((text) =>
     isSecret(text) ? text : readInvitation(text).secret,
   );
-  const secret = withAdmission(earlier, admission);
+  const secret = recoveredWith(earlier, admission);
   if (!secret || (isSealed(secret) && rootOf(secret) === undefined))
     throw new Error(
       'these two do not belong together: give the recovery link first, and an invitation of the same room after --old',
+    );
+  if (isSealed(secret) && secret !== earlier)
+    console.error(
+      'This reads what the old invitation could. If that was revoked, the page says how many later values it cannot read, and keeps them. Revoke once more, so that new values get a new key.',
     );
   return isSecret(old) ? secret : formatInvitation({ ...readInvitation(old), secret }, page);
 }

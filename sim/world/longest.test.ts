@@ -16,7 +16,7 @@ const nameOf = (at: number, length: number): string =>
   [...at.toString(32).padStart(length, '0')].map((digit) => letters[Number.parseInt(digit, 32)]).join('');
 const nodeOf = (at: number): string => nameOf(at, 12);
 const longest = Number.MAX_SAFE_INTEGER;
-const key = '聯'.repeat(341);
+const key = '聯'.repeat(Math.floor(limits.storedKeyBytes / 3));
 
 /** The most writers that a node remembers of a key, each with as many gaps as siblings can leave. */
 const seen = all(limits.writersAlarm * 2, (at): Sighting => [nameOf(at, 10), longest, all(200, (gap) => 2 * gap + 1)]);

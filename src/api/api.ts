@@ -68,7 +68,7 @@ export interface StoreOptions<T> {
    * Admits only tabs that have the same secret ([SEC-1]). `createSecret()` makes one, 43 characters long. Without a secret, everybody
    * who knows the room's name can join. Each secret has a room of its own, with its own data.
    *
-   * With a secret of `createSealedSecret()`, the store also encrypts values and presence, so that a keeper cannot read them ([SEAL-2]).
+   * With a secret of `createSealedSecret()`, the store also encrypts values, names and presence, so that a keeper cannot read them ([SEAL-2]).
    */
   secret?: string;
   /**
@@ -113,6 +113,7 @@ export interface StoreOptions<T> {
    * the keeper needs a token, pass that, or a function that gets one for each request. `openSync` says how it goes.
    *
    * 'auto' is like true if the server has a keeper, but asks only at the room's first write. Without a keeper, other devices make a write synced.
+   * Default: 'auto' with a secret of `createSealedSecret()` that hides names ([SEAL-10]), else false.
    */
   keep?: boolean | 'auto' | (string & {}) | (() => string | undefined | Promise<string | undefined>) | undefined;
   /** How values become bytes; default: values are bytes. `json<T>()` is a codec for JSON. */

@@ -142,7 +142,9 @@ export interface NodeView {
 
 /** Which nodes keep a key, and why ([RING-3]). */
 export interface Placement {
-  /** The MD5 hash of the key, as 32 hex digits. */
+  /** The encrypted name under which nodes know the key, if the room hides names ([SEAL-6]). */
+  storedKey?: string;
+  /** The MD5 hash of that name, or else of the key, as 32 hex digits. */
   position: string;
   partition: number;
   /** All nodes clockwise from the partition's owner. `reason` says why a node was skipped. */

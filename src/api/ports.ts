@@ -119,6 +119,9 @@ export interface TransportPort {
   successor?(): Promise<string>;
   /** The room's present secret, from which a sealed room makes the next one. Missing where there is none. */
   secret?(): string;
+  /** The data keys of a sealed room that this device has had ([SEAL-8]). Without them, a store finds the earlier keys only in the room. */
+  dataKeys?(): readonly string[];
+  noteDataKeys?(keys: readonly string[]): void;
   /** The keeper of the room's signaling server ([KEEP-4]). Missing, or undefined, where there can be none. */
   keeper?(): KeeperLink | undefined;
   /** Says goodbye and ends all links ([NET-2]); without a word if it is to look as if the tab had died. */

@@ -21,7 +21,7 @@ import {
   withFormer,
 } from './identity/former-namespaces.ts';
 import { descriptionOf, relativesOf } from './identity/lineage.ts';
-import { recordOf } from './indexeddb/namespaces.ts';
+import { allRecords, recordOf } from './indexeddb/namespaces.ts';
 import type { Room, RoomSearch } from './room.ts';
 
 /** In ms. If the disk has not noted a new secret by then, the application is told it all the same. */
@@ -208,6 +208,9 @@ class SecretRoom implements Room {
       if (!isServerless(prefix)) noteRetired(prefix);
     }
     this.#lostWitnesses += 1;
+    // The room may lack the data keys of these databases, as it does those of another branch.
+    const records = await allRecords();
+    this.#secrets.noteDataKeys(prefixes.flatMap((prefix) => records.get(prefix)?.dataKeys ?? []));
     await this.#note();
     evict({ kind: 'replaced', prefixes: [...prefixes] });
   }

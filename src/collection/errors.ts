@@ -30,7 +30,7 @@ export interface ItemIssue {
 
 /** Never advises a write: a store without the key of a sealed room cannot read healthy items, but can delete them. */
 const unreadableAdvice =
-  "it may be intact. A recovery link or a keeper's secret cannot decrypt a sealed room: if you used one, open the room with the invitation from `tabring invitation RECOVERY_LINK --old OLD_INVITATION`";
+  "it may be intact. If it was written after a revocation, open the room with the newest invitation. A recovery link or a keeper's secret cannot decrypt a sealed room: if you used one, open the room with the invitation from `tabring invitation RECOVERY_LINK --old OLD_INVITATION`";
 
 const refusal = 'the edit was refused, and nothing was written:';
 

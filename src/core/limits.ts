@@ -5,6 +5,8 @@
 export const limits = {
   /** [KEY-1] */
   keyBytes: 1024,
+  /** [SEAL-6] A key in messages and on disks. An encrypted name is longer than the key. */
+  storedKeyBytes: 1700,
   /** [KEY-1] */
   valueBytes: 1_048_576,
   /** [SEAL-2] Nonce and tag of a sealed value or presence. Messages and disks take this much beyond `valueBytes` and `presenceBytes`. */

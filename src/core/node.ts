@@ -92,6 +92,11 @@ export class RingNode extends DynamoNode {
     return this.#parts.holds.isAsked(prefix);
   }
 
+  /** The prefixes that the client has asked this node to hold, other than those of single files. */
+  askedHolds(): string[] {
+    return this.#parts.holds.asked();
+  }
+
   /** Whether this node has once loaded all keys of the prefix, and has kept them since ([HOLD-21]). */
   hasCopyOf(prefix: string): boolean {
     return this.#parts.holds.hasCopyOf(prefix);

@@ -13,8 +13,8 @@ import {
   lineageKeyOf,
   withReplaced,
 } from '../room/revocation/lineage.ts';
-import { withAdmission } from '../room/revocation/rotation.ts';
 import { KeepersEnd, type Outcome, type Succession } from '../room/revocation/succession.ts';
+import { withAdmission } from '../room/secret/later-secret.ts';
 import type { KeyPair } from '../room/secret/noise.ts';
 import type { KeepAnswer } from '../wire/signaling/protocol.ts';
 import type { ListedRoom, RoomRecord } from './record.ts';

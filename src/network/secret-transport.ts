@@ -1,4 +1,5 @@
 /** Puts together the transport of a room with a secret ([SEC-1]). */
+
 import type { StoreOptions } from '../api/api.ts';
 import type { TransportPort } from '../api/ports.ts';
 import { handleOf } from '../room/revocation/lineage.ts';
@@ -6,6 +7,7 @@ import { RevokingTransport } from '../room/revocation/revoking-transport.ts';
 import type { RoomSecrets } from '../room/revocation/room-secrets.ts';
 import { type MakeSecretTransport, RotatingTransport } from '../room/revocation/rotating-transport.ts';
 import { serverClock } from '../room/revocation/server-clock.ts';
+import { keepWishOf } from '../room/sealed/keep-wish.ts';
 import { SecretGate } from '../room/secret/gate.ts';
 import { keysOf } from '../room/secret/keys.ts';
 import { admissionOf } from '../room/secret/sealed-secret.ts';
@@ -49,5 +51,6 @@ export function secretTransportOf(
   // A node of the keeper only follows.
   if (options.natives?.listen)
     return new RotatingTransport(secrets.named.secret, make, { moved: (secret) => secrets.move(secret) });
-  return new RevokingTransport(secrets, make, options.keep !== undefined && options.keep !== false);
+  const keep = keepWishOf({ keep: options.keep, secret: secrets.named.secret });
+  return new RevokingTransport(secrets, make, keep !== undefined && keep !== false);
 }

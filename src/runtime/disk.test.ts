@@ -115,7 +115,7 @@ test('[STO-4] [API-1] an entry under an invalid key is left out', async () => {
   const entries = [
     ['', sound],
     ['a\ud800', sound],
-    ['k'.repeat(1025), sound],
+    ['k'.repeat(1701), sound],
     ['key', sound],
   ];
   const { opened, alarms } = await openedWith({ entries });

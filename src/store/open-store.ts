@@ -77,7 +77,13 @@ async function open(options: StoreOptions<unknown>, settings: StoreSettings): Pr
   onWaiting('storage');
   const creating = hostOf(options).then((host) => ({
     host,
-    store: new NodeStore(options.codec ?? raw, host, sealingOf(options), () => identityOf(options), options.readOnly),
+    store: new NodeStore(
+      options.codec ?? raw,
+      host,
+      sealingOf(options, host.ports.transport),
+      () => identityOf(options),
+      options.readOnly,
+    ),
   }));
   const { host, store } = await abortable(creating, signal).catch((error: unknown) => {
     // If the store comes later, it has no user, and is closed.

@@ -1,12 +1,14 @@
 /** Changes that one member makes for all, with their arguments checked ([CFG-1], [MEM-9], [SEC-3]). */
+
 import type { NodeId, NodeView, RingConfig } from '../api/api.ts';
 import { MemberError, StorageError } from '../api/errors.ts';
 import { isReplaced } from '../api/link-replaced.ts';
 import { describeValue } from '../api/options.ts';
 import type { TransportPort } from '../api/ports.ts';
 import { anySuccessorOf } from '../room/revocation/successor.ts';
-import { isSealed } from '../room/secret/sealed-secret.ts';
+import { isSealed, partsOf, withNewDataKey } from '../room/secret/sealed-secret.ts';
 import type { Driver } from '../runtime/driver.ts';
+import type { KeyRecords } from './edge/key-records.ts';
 import { refusalError } from './keeper/keeper-errors.ts';
 import { expectReply } from './requests/answers.ts';
 import { changed } from './ring-config.ts';
@@ -52,8 +54,14 @@ export async function rotateSecret(transport: TransportPort): Promise<string> {
   return isSealed(present) ? (transport.secret?.() ?? secret) : secret;
 }
 
-/** As `rotateSecret`, but no peer gets the new secret. */
-export async function revokeSecret(transport: TransportPort, hasKeeper: boolean): Promise<string> {
+/** As `rotateSecret`, but no peer gets the new secret. In a sealed room, it has a new data key ([SEAL-8]). */
+export async function revokeSecret(
+  transport: TransportPort,
+  hasKeeper: boolean,
+  records?: KeyRecords,
+): Promise<string> {
   if (transport.revoke === undefined) throw new TypeError(withoutSecret);
-  return transport.revoke(await successorAt(transport), hasKeeper);
+  const secret = withNewDataKey(await successorAt(transport));
+  await records?.storeUnder(partsOf(secret)?.dataKey ?? '');
+  return transport.revoke(secret, hasKeeper);
 }

@@ -1,4 +1,5 @@
 /** Checks the options of `openStore`, once. All other code trusts them. */
+
 import type { Codec, StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { iceRefusal, iceServersIn, iceServersRule } from '../api/ice-servers.ts';
@@ -9,6 +10,7 @@ import { isSignal } from '../async/on-abort.ts';
 import { defaultOptions, type NodeOptions } from '../core/config.ts';
 import { isStoreId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
+import { keepWishOf } from '../room/sealed/keep-wish.ts';
 import { isSecret } from '../room/secret/keys.ts';
 import { isSealed } from '../room/secret/sealed-secret.ts';
 import { type StoreHost, volatileStorages } from '../runtime/host.ts';
@@ -198,7 +200,7 @@ export function settingsOf(options: StoreOptions<unknown>): StoreSettings {
     membersAtOnce,
     invited,
     zone,
-    keep: options.readOnly ? false : options.keep,
+    keep: keepWishOf(options),
   };
 }
 

@@ -10,6 +10,7 @@ import type { RingNode } from '../core/node.ts';
 import { isUnsynced, type SyncNote } from '../core/notes/sync-note.ts';
 import type { Notice } from '../core/ready.ts';
 import type { Entry, WriteBatch } from '../core/storage.ts';
+import type { Names } from '../room/sealed/names.ts';
 import type { Cipher, Sealing } from '../room/sealed/sealing.ts';
 import { DigestExchange } from '../runtime/digest-exchange.ts';
 import { Driver } from '../runtime/driver.ts';
@@ -19,6 +20,10 @@ import { PresencePort } from '../runtime/presence-port.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
 import type { OtherTabs } from './device/other-tabs.ts';
 import type { SetAside } from './device/set-aside.ts';
+import { Edge } from './edge/edge.ts';
+import { holdPortOf } from './edge/holds.ts';
+import { KeyRecords } from './edge/key-records.ts';
+import { Unreadable } from './edge/unreadable.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
 import { createFilePort } from './extensions/file-port.ts';
 import { createSnapshotPort } from './extensions/snapshot-port.ts';
@@ -44,7 +49,13 @@ interface Events {
 export class StoreParts {
   readonly host: StoreHost;
   readonly cipher: Cipher;
+  readonly names: Names;
+  /** Knows keys only by their stored names. Requests with the application's names go to `edge`. */
   readonly driver: Driver;
+  readonly edge: Edge;
+  /** Both are undefined unless the store can decrypt a sealed room. */
+  readonly keyRecords: KeyRecords | undefined;
+  readonly #unreadable: Unreadable | undefined;
   readonly presence: PresencePort;
   readonly shutdown: Shutdown;
   readonly attachments: Attachments;
@@ -52,7 +63,7 @@ export class StoreParts {
   readonly sync: StoreSync;
   readonly digests: DigestExchange;
   readonly changeEvents: ChangeEvents;
-  readonly hold: HoldPort = async (request) => void expectReply(await this.driver.request(request), 'done');
+  readonly hold: HoldPort;
   readonly #alarmTimes: AlarmTimes;
   readonly #events: Events;
   readonly #flushes: Flushes;
@@ -79,8 +90,9 @@ export class StoreParts {
   constructor(host: StoreHost, sealing: Sealing, room: Attachments['room'], isReadOnly: boolean, events: Events) {
     this.#events = events;
     this.cipher = sealing.values;
+    this.names = sealing.names;
     this.host = host;
-    const snapshots = createSnapshotPort(host.ports.transport, this.cipher);
+    const snapshots = createSnapshotPort(host.ports.transport, sealing, () => this.keyRecords?.loaded());
     this.driver = new Driver(host, {
       notice: (notice) => this.#notice(notice),
       linksChanged: () => {
@@ -93,6 +105,16 @@ export class StoreParts {
       cleared: () => host.remember?.(),
       halted: (reason) => void this.shutdown.close(reason).catch(() => undefined),
     });
+    if (sealing.keys) {
+      this.keyRecords = new KeyRecords(this.driver, sealing.keys, host.ports.transport, isReadOnly);
+      this.#unreadable = new Unreadable(sealing.keys, this.keyRecords, () => this.driver.deadlines.now());
+    }
+    this.edge = new Edge(this.driver, this.names, this.#unreadable);
+    this.hold = holdPortOf(
+      this.names,
+      async (request) => void expectReply(await this.driver.request(request), 'done'),
+      () => this.node.askedHolds(),
+    );
     this.presence = new PresencePort(sealing.presence, (own) =>
       this.driver.presence(own && isReadOnly ? { ...own, state: undefined } : own),
     );
@@ -116,7 +138,7 @@ export class StoreParts {
       () => ({ keys: this.node.keys, alarms: this.#alarms() }),
       (key) => {
         const isDiskRefusing = this.driver.alarms().some(({ code }) => diskRefusals.includes(code));
-        return receiptOf(key, this.node.outcomeOfStored(key, isDiskRefusing));
+        return receiptOf(key, this.node.outcomeOfStored(this.names.stored(key), isDiskRefusing));
       },
       () => this.requests.writes,
       {
@@ -126,20 +148,21 @@ export class StoreParts {
         stay: () => this.shutdown.stay(),
       },
       {
-        hasCopyOf: (prefix) => this.#hasCopyOf(prefix),
+        hasCopyOf: (prefix) => this.#hasCopyOf(this.names.storedPrefix(prefix)),
         awaitPeers: (isDone, ms) => this.driver.until(() => isDone() || !this.#expectsPeers(), ms),
       },
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({
       driver: this.driver,
+      edge: this.edge,
       cipher: this.cipher,
       unsynced: keys,
       isReadOnly,
       times: () => this.node.env.times,
       expectsKeeper: () => this.#expectsKeeper(),
       advanced: () => this.#flushes.advanced(),
-      holds: (key) => this.node.env.holds.covers(key),
+      holds: (key) => this.node.env.holds.covers(this.names.stored(key)),
       copying: (fetchesChunk) => {
         this.driver.startNow();
         return fetchesChunk ? this.otherTabs?.borrowing : this.otherTabs?.copying;
@@ -197,11 +220,14 @@ export class StoreParts {
     );
   }
 
+  /** The application's name of a stored key, or the stored name if it has none. */
+  readonly nameOf = (stored: string): string => this.names.plain(stored) ?? stored;
+
   /** The writes of other devices, and the node's notes, must not keep a store from closing. */
   #committed({ writes }: WriteBatch): void {
     if (!this.#flushes.isWaiting) return;
     const unsynced = this.attachments.unsynced();
-    if (writes.some((write) => write.kind === 'key' && unsynced.has(write.key))) this.#flushes.advanced();
+    if (writes.some((write) => write.kind === 'key' && unsynced.has(this.nameOf(write.key)))) this.#flushes.advanced();
   }
 
   /** A late start may run within any call of the application, such as a render. So listeners hear of it after that call. */
@@ -264,6 +290,7 @@ export class StoreParts {
     if (!this.driver.closed.aborted) {
       this.#followZone();
       this.keeperCare?.look();
+      if (this.keeperCare) this.keyRecords?.look();
       this.setAside?.look();
     }
     this.sync.changed();
@@ -283,13 +310,25 @@ export class StoreParts {
       ({ code }) => code !== 'isolated' || !isAloneOnline(this.host.ports.transport),
     );
     const ofKeeper = this.keeperCare?.trouble?.alarm ?? [];
-    return this.#alarmTimes.onWall(this.driver.alarms().concat(ofNode, ofKeeper));
+    return this.#alarmTimes.onWall(
+      this.driver.alarms().concat(
+        ofNode.map((alarm) => this.edge.plainAlarm(alarm)),
+        ofKeeper,
+        this.#unreadable?.alarms ?? [],
+      ),
+    );
+  }
+
+  #changed(stored: string): void {
+    const key = this.names.plain(stored);
+    if (key !== undefined) this.#events.change(key);
   }
 
   #notice(notice: Notice): void {
-    if (notice.kind === 'changed') this.#events.change(notice.key);
+    if (notice.kind === 'changed') this.#changed(notice.key);
     else if (notice.kind === 'presence') this.presence.receive(notice.states);
-    else if (notice.kind === 'unsynced') this.attachments.unsynced().count(notice.key, notice.isUnsynced ? 1 : -1);
+    else if (notice.kind === 'unsynced')
+      this.attachments.unsynced().count(this.nameOf(notice.key), notice.isUnsynced ? 1 : -1);
     else if (notice.kind === 'freshness') this.sync.changed();
     else if (notice.kind === 'membership') this.changeEvents.membership();
   }

@@ -182,12 +182,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   keys(options: KeysOptions & { [withRoomKeys]?: boolean } = {}): KeyListing {
     checkFilter('keys', options, 'prefix');
     const given = this.#checkOptions('keys', options);
-    const ask = async (page: KeysRequest) => {
+    const ask = async (page: KeysRequest, prefix: string) => {
       await this.#parts.requests.waitForFirstLinks(given.signal);
-      await this.#parts.requests.writes.beforeRead(page.prefix, true);
+      await this.#parts.requests.writes.beforeRead(prefix, true);
       return expectReply(await this.#parts.driver.request(page, given.signal), 'keys');
     };
-    return keysOf(ask, given, options[withRoomKeys]);
+    return keysOf(ask, given, options[withRoomKeys], this.#parts.names);
   }
 
   async getCopy(key: string, options: CopyOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
@@ -226,7 +226,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       return this.#parts.requests.shown(key, outcome, codec);
     };
     const source = {
-      driver: this.#parts.driver,
+      driver: this.#parts.edge,
       read,
       versions,
       session: () => this.#parts.requests.session.seen(key),
@@ -240,7 +240,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const given = this.#checkOptions('watchPrefix', options);
     const watch = checkedWatch(prefix, given);
     const source: PrefixSource<T> = {
-      driver: parts.driver,
+      driver: parts.edge,
       codec,
       cipher: cipherOfWatch(parts.cipher, options),
       session: parts.requests.session,
@@ -257,12 +257,18 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return this.#parts.view();
   }
 
-  readonly ask: Store<T>['ask'] = async (node) =>
-    structuredClone(await abortable(this.#parts.digests.ask(node), this.closed));
+  readonly ask: Store<T>['ask'] = async (node) => {
+    const { digests, nameOf } = this.#parts;
+    const digest = structuredClone(await abortable(digests.ask(node), this.closed));
+    for (const commit of digest.commits) commit.key &&= nameOf(commit.key);
+    return digest;
+  };
 
   explain(key: string): Placement {
     checkKey(key);
-    return structuredClone<unknown>(this.#parts.node.explain(key)) as Placement;
+    const storedKey = this.#parts.names.stored(key);
+    const placement = structuredClone<unknown>(this.#parts.node.explain(storedKey)) as Placement;
+    return storedKey === key ? placement : { ...placement, storedKey };
   }
 
   async inspect(
@@ -273,7 +279,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     checkKey(key);
     const { values = false, signal } = this.#checkOptions('inspect', options);
     const { replicas } = expectReply(
-      await this.#parts.driver.request({ kind: 'inspect', key, values }, signal),
+      await this.#parts.edge.request({ kind: 'inspect', key, values }, signal),
       'inspect',
     );
     return replicas.map((replica) => replicaStateOf(key, replica, codec, this.#parts.cipher));
@@ -284,15 +290,16 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const { node } = this.#parts;
     // A store opens before its node has read all its keys ([STO-7]).
     if (node.isReading) await this.#parts.driver.until(() => !node.isReading, node.env.times.requestTimeout);
-    for (const { key, role } of node.held()) {
-      if (!isHidden(key)) yield { key, role };
+    for (const { key: stored, role } of node.held()) {
+      const key = this.#parts.names.plain(stored);
+      if (key !== undefined && !isHidden(key)) yield { key, role };
       this.closed.throwIfAborted();
     }
   }
 
   trace(options: RequestOptions = {}): AsyncIterable<TraceEvent> {
     const signals = [this.closed, this.#checkOptions('trace', options).signal];
-    return { [Symbol.asyncIterator]: () => eventsOf(this.#parts.driver.traces, signals) };
+    return { [Symbol.asyncIterator]: () => eventsOf(this.#parts.driver.traces, signals, this.#parts.nameOf) };
   }
 
   // The node and its room
@@ -320,13 +327,13 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   get #revokePort(): RevokePort {
-    const { host, driver, setAside } = this.#parts;
+    const { host, driver, setAside, keyRecords } = this.#parts;
     const { transport } = host.ports;
     return {
       revocation: () => transport.revocation?.(),
       revoke: async () => {
         this.#checkWritable('invitation');
-        const secret = await revokeSecret(transport, keepersIn(this.view()).length > 0);
+        const secret = await revokeSecret(transport, keepersIn(this.view()).length > 0, keyRecords);
         // In a browser, the room's record causes this, also after a reload. A store that has closed meanwhile still owes the secret.
         if (!setAside) await driver.request({ kind: 'witnesses-lost' }).catch(() => undefined);
         return secret;

@@ -11,3 +11,9 @@ export function fromBase64Url(text: string): Uint8Array | undefined {
   const groups = text.padEnd(4 * Math.ceil(text.length / 4), 'A');
   return base64url.decode(groups).slice(0, Math.floor((3 * text.length) / 4));
 }
+
+/** Throws unless `toBase64Url` gives exactly this text for some bytes. */
+export function fromExactBase64Url(text: string): Uint8Array {
+  if (text.endsWith('=')) throw new Error('base64url has no padding here');
+  return base64url.decode(text.padEnd(4 * Math.ceil(text.length / 4), '='));
+}

@@ -111,7 +111,7 @@ describe('fields that this build does not know', () => {
     const fields = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, at) => [`field ${at}`, at]));
     expect(reason({ type: 'ping', seq: 1, ...fields(62) })).toBeUndefined();
     expect(reason({ type: 'ping', seq: 1, ...fields(63) })).toBe('malformed');
-    expect(reason({ type: 'ping', seq: 1, long: 'x'.repeat(limits.keyBytes + 1) })).toBe('malformed');
+    expect(reason({ type: 'ping', seq: 1, long: 'x'.repeat(limits.storedKeyBytes + 1) })).toBe('malformed');
     expect(reason({ type: 'ping', seq: 1, nothing: null })).toBe('malformed');
   });
 
@@ -127,13 +127,13 @@ describe('bounds', () => {
     expect(reason(withVersion({}))).toBeUndefined();
   });
 
-  test('[KEY-1] keys are 1–1024 bytes of well-formed UTF-8', () => {
+  test('[KEY-1] stored names are 1–1700 bytes of well-formed UTF-8', () => {
     const keyed = (key: string) => reason({ type: 'fetch', id: 1, key });
     expect(keyed('')).toBe('schema');
-    expect(keyed('x'.repeat(1024))).toBeUndefined();
-    expect(keyed('x'.repeat(1025))).toBe('malformed');
-    expect(keyed('é'.repeat(512))).toBeUndefined();
-    expect(keyed('é'.repeat(513))).toBe('malformed');
+    expect(keyed('x'.repeat(1700))).toBeUndefined();
+    expect(keyed('x'.repeat(1701))).toBe('malformed');
+    expect(keyed('é'.repeat(850))).toBeUndefined();
+    expect(keyed('é'.repeat(851))).toBe('malformed');
     // A lone surrogate, which the encoder would write as it is.
     const bytes = encode({ type: 'fetch', id: 1, key: 'abc' });
     bytes.set([0xed, 0xa0, 0x80], bytes.length - 3);

@@ -34,7 +34,7 @@ test('[NET-3] packed data is MessagePack, and MessagePack of another library is 
 });
 
 test('[NET-3] data that is not plain is not read', () => {
-  const nonsense = [null, undefined, new Date(0), JSON.parse('{"__proto__": 1}'), 'x'.repeat(1025)];
+  const nonsense = [null, undefined, new Date(0), JSON.parse('{"__proto__": 1}'), 'x'.repeat(1701)];
   for (const data of nonsense) expect(unpack(encode(data))).toBeUndefined();
   expect(unpack(new Uint8Array())).toBeUndefined();
   // A field whose name is a number.

@@ -43,12 +43,12 @@ export const syncedBy = v.union([v.picklist(['devices', 'keeper']), nodeId]);
 export const runs = v.pipe(v.array(v.pipe(v.string(), v.regex(/^[0-9a-v]{0,6}$/))), v.maxLength(RUNS_MAX));
 export const zone = v.pipe(v.string(), v.maxLength(limits.zoneLength), v.check(isWellFormed));
 
-/** [KEY-1] 1–1024 bytes of well-formed UTF-8. Most keys need not be encoded to know that. */
+/** [KEY-1] Well-formed UTF-8 of 1 to `storedKeyBytes` bytes. Most keys need not be encoded to know that. */
 const isKey = (key: string): boolean =>
   key.length > 0 &&
-  key.length <= limits.keyBytes &&
+  key.length <= limits.storedKeyBytes &&
   isWellFormed(key) &&
-  (key.length * 3 <= limits.keyBytes || utf8Of(key).length <= limits.keyBytes);
+  (key.length * 3 <= limits.storedKeyBytes || utf8Of(key).length <= limits.storedKeyBytes);
 
 export const key = v.pipe(v.string(), v.check(isKey));
 export const keyOrNone = v.union([v.literal(''), key]);

@@ -89,7 +89,7 @@ function readNumber(head: number): number {
 
 /** Most texts are names and ids, for which a decoder would take longer. */
 function readText(length: number): string {
-  const from = take(length, limits.keyBytes);
+  const from = take(length, limits.storedKeyBytes);
   let text = '';
   for (let i = from; i < at; i++) {
     const code = bytes[i] ?? 0;

@@ -247,7 +247,8 @@ export class Badge extends RoomElement implements BadgeElement {
   #textOf({ text, additions = [] }: Notice): string {
     const { say } = this.words;
     const movedTo = this.#report?.state.movedTo;
-    return [text, ...additions].map((name) => say(name, movedTo ? { host: new URL(movedTo).host } : {})).join(' ');
+    const values = { count: this.#report?.unreadable ?? '', ...(movedTo && { host: new URL(movedTo).host }) };
+    return [text, ...additions].map((name) => say(name, values)).join(' ');
   }
 
   #remedies({ remedies }: Notice) {

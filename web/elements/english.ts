@@ -31,6 +31,8 @@ export const english = {
   roomDeleted: 'This room was deleted on the server. To keep your copy, save a backup and open it in a new room.',
   deviceFull: 'This device is running out of space and may not save your changes. Free up some space.',
   stopped: 'This page can no longer save changes. Reload it.',
+  unreadable:
+    'This invitation cannot read {count} of the stored values. They stay in the room. Ask a member for the newest invitation.',
   dataLost: 'Data on this device was deleted or damaged. Check that your latest changes are there.',
   dismissLoss: 'I have checked',
   newVersion: 'A new version is ready.',
@@ -130,7 +132,7 @@ export const english = {
   shutOutQuestion: 'Revoke access for all other devices? They will need the new invitation to rejoin.',
   shutOutYes: 'Shut them out',
   shutOutDone:
-    'The old invitation no longer works. Send this one to the remaining members, using a channel the lost device cannot read.',
+    'The old invitation no longer works. Keep a copy of this one: without it, later changes may be lost for good. Send it to the remaining members, using a channel the lost device cannot read.',
   unconfirmedNote: 'This will be the new invitation. Keep a copy, since no other device has it.',
   newInvitation: 'Show the new invitation',
   conflictNotice: 'A text was restored while it was edited elsewhere. Some changes may be hidden or mixed up.',

@@ -35,6 +35,8 @@ export const german: Record<TextName, string> = {
   deviceFull:
     'Auf diesem Gerät wird der Platz knapp, Änderungen werden vielleicht nicht gespeichert. Gib Speicher frei.',
   stopped: 'Diese Seite kann keine Änderungen mehr speichern. Lade sie neu.',
+  unreadable:
+    'Diese Einladung kann {count} der gespeicherten Werte nicht lesen. Sie bleiben im Raum. Bitte ein Mitglied um die neueste Einladung.',
   dataLost: 'Daten auf diesem Gerät wurden gelöscht oder beschädigt. Prüfe, ob deine letzten Änderungen da sind.',
   dismissLoss: 'Habe ich geprüft',
   newVersion: 'Neue Version bereit.',
@@ -139,7 +141,7 @@ export const german: Record<TextName, string> = {
   shutOutQuestion: 'Alle anderen Geräte aussperren? Nur wer von dir die neue Einladung bekommt, kann zurückkehren.',
   shutOutYes: 'Aussperren',
   shutOutDone:
-    'Die alte Einladung ist ungültig. Sende diese an alle, die bleiben, und zwar so, dass das verlorene Gerät sie nicht lesen kann.',
+    'Die alte Einladung ist ungültig. Bewahre diese gut auf: Ohne sie können spätere Änderungen für immer verloren sein. Sende sie an alle, die bleiben, und zwar so, dass das verlorene Gerät sie nicht lesen kann.',
   unconfirmedNote: 'Das wird die neue Einladung. Bewahre eine Kopie auf, denn kein anderes Gerät hat sie.',
   newInvitation: 'Neue Einladung zeigen',
   conflictNotice:

@@ -69,6 +69,7 @@ export function noticesOf(situation: Situation): Notice[] {
   if (options?.readOnly && !options.secret?.startsWith('sealed.')) notices.push(notice('readOnly', 'card', 'rooms'));
   if (problem && !isMoot) notices.push(problemNotice(problem, state, situation));
   if (state?.lost && !isClosed) notices.push(notice('dataLost', 'serious', 'dismissLoss', 'reload'));
+  if (alarms.includes('unreadable') && !isClosed) notices.push(notice('unreadable', 'card', 'paste'));
   if (hasConflict) notices.push(notice('conflictNotice', 'card', 'compareTexts'));
   if (hasLostEdit && !isClosed && !options?.readOnly) notices.push(notice('lostEdit', 'card'));
   if (options?.readOnly && options.secret?.startsWith('sealed.')) notices.push(notice('viewOnly', 'line'));

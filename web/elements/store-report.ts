@@ -1,5 +1,6 @@
 /** The facts about a store that the badge shows. It follows them until the signal aborts. */
 
+import { unreadableCountIn } from '../../src/api/unreadable-count.ts';
 import { type AlarmCode, openSync, type Store, type SyncState } from '../../src/index.ts';
 import type { ItemConflict } from '../../src/store/extensions/open-collection.ts';
 import { conflictsOf, itemConflictsOf } from '../../src/store/internals.ts';
@@ -12,6 +13,8 @@ const alarmMs = 3000;
 export class StoreReport {
   state: SyncState;
   alarms: readonly AlarmCode[] = [];
+  /** How many values the invitation cannot read. Empty if it reads all. */
+  unreadable = '';
   readonly #store: Store<unknown>;
   /** Undefined while the store reads its disk. */
   #hasKeys: boolean | undefined;
@@ -23,7 +26,9 @@ export class StoreReport {
     this.state = openSync(store).snapshot();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const readAlarms = (): void => {
-      this.alarms = store.view().alarms.map(({ code }) => code);
+      const { alarms } = store.view();
+      this.alarms = alarms.map(({ code }) => code);
+      [this.unreadable = ''] = alarms.flatMap(({ message }) => unreadableCountIn(message) ?? []);
       clearTimeout(timer);
       if (this.alarms.length > 0) timer = setTimeout(readAlarms, alarmMs);
       changed();

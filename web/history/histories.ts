@@ -112,14 +112,15 @@ export class Histories {
     }
   }
 
-  /** A key's history begins with the state that this node had. */
-  #record(key: string, record: (history: KeyHistory) => void): void {
-    if (!hasHistory(key)) return;
+  /** `name`: the key's stored name, as steps have it. A key's history begins with the state that this node had. */
+  #record(name: string, record: (history: KeyHistory, key: string) => void): void {
+    const key = this.#port.keyOf(name);
+    if (key === undefined || !hasHistory(key)) return;
     const known = this.get(key);
     const history = known ?? new KeyHistory((stored) => this.#port.isText(key, stored, tombstone));
     if (!known) history.whole(this.#port.state(key));
     const { revision } = history;
-    record(history);
+    record(history, key);
     if (known && revision === history.revision) return;
     history.trim();
     this.#recent.set(key, history);
@@ -143,9 +144,9 @@ export class Histories {
       return message.from === undefined ? undefined : this.#received(message.from, message.message);
     const isPut = message.type === 'store-page' || (message.type === 'store' && message.reason === 'put');
     for (const told of statesIn(message))
-      this.#record(told.key, (history) => {
+      this.#record(told.key, (history, key) => {
         // A shortened clock that this tab cannot complete would look like a smaller context.
-        const state = wholeOf(told, this.#port.state(told.key).seen) ?? wholeOf(told, history.state.seen);
+        const state = wholeOf(told, this.#port.state(key).seen) ?? wholeOf(told, history.state.seen);
         if (!state) return;
         if (message.type === 'store' && message.restores && state.live.length === 0) history.copiedDeletion(state.seen);
         if (isPut) history.put(state, from);
@@ -168,17 +169,17 @@ export class Histories {
     this.#record(key, (history) => history.write({ dot, time, value }, context.seen, deleted));
   }
 
-  #stored({ key, entry, values, drop }: Extract<Write, { kind: 'key' }>): void {
+  #stored({ key: name, entry, values, drop }: Extract<Write, { kind: 'key' }>): void {
     if (entry === undefined) return;
-    this.#record(key, (history) => {
+    this.#record(name, (history, key) => {
       history.whole(entry);
       for (const [dot, value] of values) history.setValue(dot, value);
-      void this.#rescue(key, history, drop);
+      void this.#rescue(name, key, history, drop);
     });
   }
 
   /** Reads the values that this tab has not seen yet, before a write removes them from its disk. */
-  async #rescue(key: string, history: KeyHistory, dropped: readonly Dot[]): Promise<void> {
+  async #rescue(name: string, key: string, history: KeyHistory, dropped: readonly Dot[]): Promise<void> {
     const dots = dropped.filter((dot) => {
       const { value, size = Number.POSITIVE_INFINITY } = history.versionAt(dot) ?? {};
       return !value && size <= historyLimits.valueBytes;
@@ -188,7 +189,7 @@ export class Histories {
     const values = await this.#port.values(key, dots).catch(() => undefined);
     this.#reads -= 1;
     if (this.get(key) !== history) return;
-    this.#record(key, () => dots.forEach((dot, at) => void history.setValue(dot, values?.[at])));
+    this.#record(name, () => dots.forEach((dot, at) => void history.setValue(dot, values?.[at])));
   }
 
   #replied(id: number, reply: ClientReply): void {

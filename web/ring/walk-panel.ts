@@ -41,7 +41,7 @@ class WalkPanel extends LitElement {
     tables,
     css`
       table { font-size: 0.875rem; }
-      caption, tbody th { overflow-wrap: anywhere; }
+      caption, tbody th, .stored { overflow-wrap: anywhere; }
       th, td { padding-block: 7px; padding-inline-end: 8px; }
       tbody th { inline-size: 34%; }
       td:first-child { inline-size: 32px; }
@@ -73,11 +73,13 @@ class WalkPanel extends LitElement {
     const shown = this.isWhole ? all : oncePerNode(placement.walk.slice(0, length));
     const more = all.length - shown.length;
     const key = html`<bdi class="mono">${shortened(keyName)}</bdi>`;
+    const stored = html`<bdi class="mono">${shortened(placement.storedKey ?? '')}</bdi>`;
     return html`<table data-testid="walk">
         <caption title=${placement.position}>${msg(html`${key} is in partition ${placement.partition} of ${model.view.ring.partitions}. Its preference list, clockwise from there (N = ${model.view.ring.n}):`)}</caption>
         <thead class="hidden-text"><tr><th scope="col">${msg('Stop')}</th><th scope="col">${msg('Tab')}</th><th scope="col">${msg('Role')}</th><th scope="col">${msg('Holds')}</th></tr></thead>
         <tbody>${shown.map((stop) => this.#row(stop, length))}</tbody>
       </table>
+      ${placement.storedKey ? html`<p class="small stored" title=${placement.storedKey}>${msg(html`This room encrypts names, so the partition follows from the hash of ${stored}.`)}</p>` : nothing}
       <div class="steps" role="group" aria-label=${msg('Walk')}>
         ${this.#steps(length)}
         ${more > 0 ? html`<button class="plain compact" @click=${() => (this.isWhole = true)}>${msg(str`Show the other ${more}`)}</button>` : nothing}

@@ -1,6 +1,8 @@
 /** An alarm in words: a short title for where it is mentioned, and what happened with what to do. */
+
 import { msg, str } from '@lit/localize';
 import { isSlowDisk } from '../../src/api/slow-disk.ts';
+import { unreadableCountIn } from '../../src/api/unreadable-count.ts';
 import type { NodeView } from '../../src/index.ts';
 import { sentenceOf } from '../words/errors.ts';
 import { shownLanguage } from '../words/language.ts';
@@ -9,6 +11,7 @@ type Alarm = NodeView['alarms'][number];
 
 const titles = (): Readonly<Record<Alarm['code'], string>> => ({
   'late-return': msg('This tab was away for a long time'),
+  unreadable: msg('Some data needs a newer invitation'),
   'hints-old': msg('Changes are waiting for absent tabs'),
   isolated: msg('No other tab can be reached'),
   'other-version': msg('Tabs have different versions of this page'),
@@ -43,7 +46,7 @@ export const alarmTitle = (alarm: Pick<Alarm, 'code'> & Partial<Alarm>): string 
 
 /**
  * The sources of the translations. The English page shows the store's own message instead, which has more details.
- * `about` is the key or the nodes that the alarm names.
+ * `about` is the key, the number or the nodes that the alarm names.
  */
 const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
   siblings: msg(str`The key ${about} has many unmerged versions. Open it under Ring and choose what to keep.`),
@@ -62,6 +65,9 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
   isolated: msg('This tab cannot reach any other tab. Your changes stay here and will sync when it reconnects.'),
   'late-return': msg(
     'This tab was disconnected for a long time. Its changes are kept. If deleted data reappears, delete it again.',
+  ),
+  unreadable: msg(
+    str`This invitation cannot read ${about} of the stored values, because they were written with another one. They stay in the room. Ask a member for the newest invitation.`,
   ),
   'storage-full': msg('Storage is full. This tab cannot save anything new until you free up space.'),
   'storage-nearfull': msg(
@@ -120,6 +126,6 @@ export function alarmText({ code, message }: Alarm, { members }: NodeView): stri
       'This device’s disk is not responding. Keep this tab open: saving continues when the disk responds. If that takes several minutes, restart the browser.',
     );
   const nodes = members.map(({ id }) => id).filter((id) => message.includes(id));
-  const about = /(?<=\bkey )"(?:[^"\\]|\\.)*"/i.exec(message)?.[0] ?? nodes.join(', ');
+  const about = /(?<=\bkey )"(?:[^"\\]|\\.)*"/i.exec(message)?.[0] ?? unreadableCountIn(message) ?? nodes.join(', ');
   return summaries(about)[code];
 }

@@ -74,6 +74,7 @@ export async function fetchDay(
     values.take(page.pieces);
     onProgress?.(page.next ? (values.bytes + values.count * nameBytes) / (total.bytes + total.values * nameBytes) : 1);
   }
+  await port.keysLoaded();
   const content: SnapshotContent = {
     lines: [...values.lines(total.values)],
     chunks: {
@@ -94,7 +95,7 @@ class Values {
   count = 0;
   bytes = 0;
   readonly #port: SnapshotPort;
-  /** The parts of each value, by key and dot. A value that the keeper has lost has no parts. */
+  /** The parts of each value, by stored name and dot. The names of chunks are never encrypted. A value that the keeper has lost has no parts. */
   readonly #parts = new Map<string, Map<string, Uint8Array[]>>();
 
   constructor(port: SnapshotPort) {
@@ -120,8 +121,8 @@ class Values {
   }
 
   /** The key's decrypted values. Leaves out those that do not decrypt. */
-  opened(key: string): Uint8Array[] {
-    return this.#found(key).flatMap((parts) => {
+  opened(key: string, stored = key): Uint8Array[] {
+    return this.#found(stored).flatMap((parts) => {
       try {
         return [this.#port.open(key, concatBytes(...parts))];
       } catch {
@@ -134,9 +135,12 @@ class Values {
   *lines(expected: number): Generator<ParsedLine> {
     const damage = (what: string) => new Error(`${what} of this day cannot be read: try another day`);
     let line = 0;
-    for (const [key, { size }] of this.#parts) {
-      if (isChunk(key)) continue;
-      const values = this.opened(key);
+    const keys = [...this.#parts].flatMap(([stored, { size }]) => {
+      const key = this.#port.plain(stored);
+      return key === undefined || isChunk(key) ? [] : [{ key, stored, size }];
+    });
+    for (const { key, stored, size } of keys.sort((one, other) => (one.key < other.key ? -1 : 1))) {
+      const values = this.opened(key, stored);
       line += 1;
       if (values.length < size) yield { line, key, problem: damage('a value') };
       yield { line, key, content: { key, values, history: nothing, isUntouched: false } };

@@ -22,8 +22,7 @@ import {
 } from '../../network/namespace.ts';
 import { joinLineages } from '../../room/revocation/lineage.ts';
 import type { RecordChange } from '../../room/revocation/room-secrets.ts';
-import { withAdmission } from '../../room/revocation/rotation.ts';
-import { admissionOf } from '../../room/secret/sealed-secret.ts';
+import { noteOf, withNote } from '../../room/secret/later-secret.ts';
 import { allRecords, changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
 import { formerIn, isReplacedIn } from './migrations/secret-notes.ts';
 import type { Notes } from './web-storage.ts';
@@ -80,7 +79,7 @@ export async function findNamespace(
     const options = { ...given, secret, home: homeOf(prefixes[0] ?? prefix) };
     const namespace = namespaceOf(options);
     const record = records.get(namespace.prefix);
-    const successor = record?.successor && withAdmission(secret, record.successor);
+    const successor = record?.successor && withNote(secret, record.successor);
     if (!successor || seen.has(successor)) {
       if (isReplacedIn(local, namespace.prefix)) throw replaced();
       const former = prefixes
@@ -126,7 +125,7 @@ export async function announceNamespace(
   const change = changeRecords(prefixes.slice(0, 2), (record, at) =>
     at === prefix
       ? { ...record, former: union(record.former, prefixes.slice(1)), revoked: union(record.revoked, revoked) }
-      : { ...record, announced: admissionOf(secret) },
+      : { ...record, announced: noteOf(secret) },
   );
   await stored(change);
 }
@@ -161,8 +160,9 @@ export async function noteNamespace(
           ...joinLineages(record, description),
           former: union(record.former, former),
           revoked: union(record.revoked, description.revoked),
+          ...(record.dataKeys && { dataKeys: union(record.dataKeys, description.dataKeys) }),
         }
-      : { ...record, successor: admissionOf(secret) },
+      : { ...record, successor: noteOf(secret) },
   );
 }
 

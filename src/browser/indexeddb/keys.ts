@@ -49,7 +49,9 @@ export class Entries {
   /** With their short values, and without deleted keys. */
   async *ofPrefix(prefix: string): AsyncGenerator<StoredEntries, void> {
     const deleted: string[] = [];
-    for await (const rows of inParts(this.#log.scan({ from: prefix, to: prefix + '\uffff'.repeat(limits.keyBytes) }))) {
+    for await (const rows of inParts(
+      this.#log.scan({ from: prefix, to: prefix + '\uffff'.repeat(limits.storedKeyBytes) }),
+    )) {
       for (const { kind, key } of rows) if (kind === 'deleted') deleted.push(key);
       yield entriesOf(rows.filter(({ kind }) => kind === 'live'));
     }

@@ -10,7 +10,7 @@ import { BlockedError, unlessBeingMade } from './blocked.ts';
 export interface NamespaceRecord extends SecretRecord {
   /** The prefixes of older databases. */
   readonly former: readonly string[];
-  /** The secret that replaced this one. */
+  /** The note of the secret that replaced this one. */
   readonly successor?: string;
   /** The options that name the room, for `listRooms`. A stored record can lack this field and the following. */
   readonly names?: { readonly app: string; readonly room: string };

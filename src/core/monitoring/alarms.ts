@@ -14,6 +14,7 @@ export type AlarmCode =
   | 'leave-waits'
   | 'isolated'
   | 'late-return'
+  | 'unreadable'
   // Its disk.
   | 'storage-full'
   | 'storage-nearfull'

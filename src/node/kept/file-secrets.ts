@@ -15,6 +15,7 @@ const recordSchema = v.object({
   isOwn: v.exactOptional(v.boolean()),
   intended: v.exactOptional(v.string()),
   intendedAt: v.exactOptional(v.number()),
+  dataKeys: v.exactOptional(v.array(v.string())),
 });
 
 /** In ms. Each note waits for the disk, so an open link renews that of the last contact only at this interval. */

@@ -6,8 +6,7 @@ import { basename } from 'node:path';
 import type { Store } from '../../api/api.ts';
 import { callListener } from '../../async/call-listener.ts';
 import { sleep } from '../../async/sleep.ts';
-import { withAdmission } from '../../room/revocation/rotation.ts';
-import { admissionOf } from '../../room/secret/sealed-secret.ts';
+import { noteOf, withNote } from '../../room/secret/later-secret.ts';
 import { type Invitation, readInvitation } from '../invitation.ts';
 import { type OpenNodeOptions, openNode } from '../open-node.ts';
 import { openSqlite } from '../sqlite/sqlite.ts';
@@ -47,9 +46,9 @@ export function fileOf(link: string | Invitation, { folder, app = '' }: Pick<Kee
   return findFile(folder, nameFor(readInvitation(link), app));
 }
 
-/** A file notes only the admission of a secret. In a sealed room, the link has the rest ([SEAL-3]). */
+/** In a sealed room, a file has only the note of a secret, and the link has the root ([SEAL-3]). */
 const newestSecret = (given: string | undefined, noted: string | undefined): string | undefined =>
-  given === undefined || noted === undefined ? (noted ?? given) : (withAdmission(given, noted) ?? given);
+  given === undefined || noted === undefined ? (noted ?? given) : (withNote(given, noted) ?? given);
 
 /** Rejects as `openNode` does, and with a StorageFailure if the file cannot be used. */
 export async function keepRoom<T = Uint8Array>(
@@ -66,7 +65,7 @@ export async function keepRoom<T = Uint8Array>(
   function onSecret(successor: string): void {
     secret = successor;
     try {
-      storage.setNote('secret', admissionOf(successor));
+      storage.setNote('secret', noteOf(successor));
       addAlias(nameFor({ ...invitation, secret: successor }, app), file);
       isSaved = true;
     } catch {
@@ -116,7 +115,7 @@ export async function keepRoom<T = Uint8Array>(
         return false;
       }
       // An earlier link that leads here must find the present secret.
-      if (secret !== undefined) storage.setNote('secret', admissionOf(secret));
+      if (secret !== undefined) storage.setNote('secret', noteOf(secret));
       addAlias(basename(predecessor.file), file);
       const quietly = { signal: store.closed, onWaiting: () => undefined };
       await using earlier = await open(own, quietly);

@@ -1,9 +1,11 @@
 /** A script's node with a folder ([HOST-31]). Its file is the one that `tabring keep` would use for the room. */
+
 import { mkdirSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Store } from '../../api/api.ts';
 import { StorageError } from '../../api/errors.ts';
 import { onAbort, throwIfAborted } from '../../async/on-abort.ts';
+import { allFiles } from '../../core/file-keys.ts';
 import { storageErrorOf } from '../../store/shutdown.ts';
 import { fileOf, type KeptNode, keepRoom } from '../kept/keep-room.ts';
 import type { Opening } from './read-arguments.ts';
@@ -43,10 +45,10 @@ export async function openInFolder<T>({ invitation, options }: Opening<T>, given
 
 /**
  * A returning member opens before it has links, and a short script would end before any other node had its writes. A listing
- * of keys waits for those links, at most for `requestTimeoutMs`. Its result is of no use here.
+ * of keys waits for those links, at most for `requestTimeoutMs`. Its result is of no use here, so it names a prefix that no room encrypts or uses.
  */
 async function waitForFirstLinks(store: Store<unknown>): Promise<void> {
-  const listing = store.keys({ prefix: '\u{10FFFF}' })[Symbol.asyncIterator]();
+  const listing = store.keys({ prefix: `${allFiles}none/` })[Symbol.asyncIterator]();
   await listing.next().catch(() => undefined);
 }
 

@@ -10,6 +10,7 @@ import type { Store } from '../../api/api.ts';
 import { KeepError, UnreachableError, UnsyncedError } from '../../api/errors.ts';
 import type { KeeperAnswer } from '../../api/ports.ts';
 import { onAbort } from '../../async/on-abort.ts';
+import { keepWishOf } from '../../room/sealed/keep-wish.ts';
 import { attachmentsOf } from '../../store/internals.ts';
 import { refusalError } from '../../store/keeper/keeper-errors.ts';
 import { isUp } from '../is-up.ts';
@@ -32,7 +33,7 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
   const opening = new AbortController();
   const stopAborting = onAbort([signal], (reason) => opening.abort(reason));
   const node = await openNode(invitation, { join: 'visit', ...rest, signal: opening.signal }).finally(stopAborting);
-  const wish = options.readOnly ? false : options.keep;
+  const wish = keepWishOf({ ...options, secret: invitation.secret });
   const store = guardClosing(node, wish, whenAlone === 'reject');
   waitForPrefixes(store, options.signalingTimeoutMs ?? Number.POSITIVE_INFINITY);
 

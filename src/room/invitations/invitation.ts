@@ -19,7 +19,7 @@ export interface Invitation {
 
 /** The options of a new invitation. */
 export interface InvitationOptions {
-  /** Whether the room's values are encrypted, so that a keeper cannot read them; default true. */
+  /** Whether the room's names and values are encrypted, so that a keeper cannot read them; default true. */
   sealed?: boolean;
 }
 

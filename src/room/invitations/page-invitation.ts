@@ -6,8 +6,8 @@
 import { noteFailure } from '../../api/failed-opening.ts';
 import { setInvitationSkipped } from '../../api/followed-link.ts';
 import { checkFlag, checkNames } from '../../api/options.ts';
-import { withAdmission } from '../revocation/rotation.ts';
-import { isKeeperSecret, isSealed } from '../secret/sealed-secret.ts';
+import { recoveredWith } from '../secret/later-secret.ts';
+import { epochOf, isKeeperSecret, isSealed, partsOf } from '../secret/sealed-secret.ts';
 import { replaceAddress } from './address.ts';
 import { watchAddress } from './address-changes.ts';
 import { checksumIn } from './checksum.ts';
@@ -154,13 +154,23 @@ function writableBy({ sealed, atLeast = sealed ? 'sealed' : 'secret' }: PageInvi
   return (room: RoomOfLink): boolean => protections.indexOf(protectionOf(room)) >= protections.indexOf(atLeast);
 }
 
-/** A keeper's secret has the room's epoch, and each earlier invitation has its root ([KEEP-36]). */
+/** A keeper's secret has the room's epoch, and each earlier invitation has its root ([KEEP-36]). The latest one reads the most. */
 function recovered(keyring: Keyring, { room, secret: admission = '' }: RoomOfLink): RoomOfLink {
-  for (const known of keyring.all()) {
-    const secret = known.room === room && withAdmission(known.secret ?? '', admission);
+  const secrets = keyring.all().flatMap((known) => (known.room === room && known.secret) || []);
+  for (const earlier of secrets.sort(byReach)) {
+    const secret = recoveredWith(earlier, admission);
     if (secret && !isKeeperSecret(secret)) return { room, secret };
   }
   throw new InvitationError('cut', ofKeeper);
+}
+
+/** Secrets with a true data key come first, and among equals the latest. */
+function byReach(one: string, other: string): number {
+  const rank = (secret: string): string => {
+    const { dataKey, isRecovered } = partsOf(secret) ?? {};
+    return `${Number(Boolean(dataKey)) + Number(Boolean(dataKey) && !isRecovered)}${epochOf(secret)}`;
+  };
+  return Number(rank(one) < rank(other)) - Number(rank(one) > rank(other));
 }
 
 /** A router may lead to a part of the application that has other rooms. Each part gives its rooms its own name. */

@@ -2,11 +2,12 @@
  * Links as they arrive: with the text around them in a message, broken into lines, encoded once more, with tracking parameters.
  * A secret has a known length and few kinds of characters: so it is found whole in all of that, and one that was cut is known.
  */
+import { lengthByKind } from '../secret/sealed-secret.ts';
 import { decode, decodeAll, withoutInvisible } from './room-names.ts';
 
 const secretLength = 43;
-/** The secrets of a sealed room are a word, a dot, and so many characters (src/room/secret/sealed-secret.ts). */
-const lengthAfter = { sealed: 69, keeper: 48 };
+/** A keeper's secret is a word, a dot, and so many characters (src/room/secret/sealed-secret.ts). */
+const keeperLength = 48;
 
 /** Mail ends a long line with `=`, and begins a quoted one with `>`. The `=` after the name of a parameter belongs to the link. */
 const mailBreak = /([?&;](?:s|check)=)?=?\r?\n(?: ?>)* ?/g;
@@ -48,7 +49,8 @@ function wholeSecret(text: string): string | number {
     .replace(/[^\w-]+/g, '')
     .replace(/^3D/, '');
   if (word !== 'sealed' && word !== 'keeper') return charactersIn(text, secretLength);
-  const rest = charactersIn(text.slice(dot + 1).replace(/^[\s+=>]+/, ''), lengthAfter[word]);
+  const after = text.slice(dot + 1).replace(/^[\s+=>]+/, '');
+  const rest = charactersIn(after, word === 'keeper' ? keeperLength : lengthByKind(after.charAt(0)));
   return typeof rest === 'string' ? `${word}.${rest}` : Math.min(rest, secretLength - 1);
 }
 

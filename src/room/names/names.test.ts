@@ -42,7 +42,8 @@ test('[NAME-1] reading a name writes nothing, wrong names are refused, and a kee
   await within(name.set('Flat'));
   await within(store.bytes.put(nameKey, Uint8Array.of(255)));
   expect(name.snapshot()).toBe('Flat');
-  await expect(within(keeper.bytes.get(nameKey))).rejects.toMatchObject({ name: 'DecodeError' });
+  const { storedKey = nameKey } = store.explain(nameKey);
+  await expect(within(keeper.bytes.get(storedKey))).rejects.toMatchObject({ name: 'DecodeError' });
 });
 
 test('[NAME-2] a program that lists or watches all keys does not meet the name', async () => {

@@ -99,6 +99,14 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
     return successorOf(this.#secrets.named);
   }
 
+  dataKeys(): readonly string[] {
+    return this.#secrets.record.dataKeys ?? [];
+  }
+
+  noteDataKeys(keys: readonly string[]): void {
+    if (!this.isStopped) this.#secrets.noteDataKeys(keys);
+  }
+
   /** While the keeper may have the room under an earlier secret, a request to keep it would make a second room. */
   override keeper(): KeeperLink | undefined {
     const keeper = super.keeper();

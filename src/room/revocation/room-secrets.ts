@@ -1,6 +1,6 @@
 /** A device's record of a room's secrets, in memory and on the disk of its host. The invariant: `record` is always that of `secret`. */
 
-import { admissionOf } from '../secret/sealed-secret.ts';
+import { noteOf, withNote } from '../secret/later-secret.ts';
 import {
   joinLineages,
   keysIn,
@@ -11,7 +11,6 @@ import {
   type Voucher,
   withReplaced,
 } from './lineage.ts';
-import { withAdmission } from './rotation.ts';
 import { serverClock } from './server-clock.ts';
 
 export interface SecretRecord extends Lineage {
@@ -19,12 +18,14 @@ export interface SecretRecord extends Lineage {
   readonly wasKept?: boolean;
   /** Whether this device has made the secret, by a revocation. */
   readonly isOwn?: boolean;
-  /** The admission of the secret by which this device has begun to revoke this one ([SEC-21]). */
+  /** The note of the secret by which this device has begun to revoke this one ([SEC-21]). */
   readonly intended?: string;
   /** The time of that, in ms of `serverClock`. An intent that 1.2.0 has stored has none. */
   readonly intendedAt?: number;
-  /** The admission of the secret of the last rotation that this device has begun. Perhaps only the keeper has heard it ([SEC-3]). */
+  /** The note of the secret of the last rotation that this device has begun. Perhaps only the keeper has heard it ([SEC-3]). */
   readonly announced?: string;
+  /** The data keys of a sealed room that this device has had ([SEAL-8]). They decrypt nothing without an invitation. */
+  readonly dataKeys?: readonly string[];
 }
 
 /** The notes about one secret that a transport reads and writes at once. */
@@ -92,12 +93,12 @@ export class RoomSecrets {
   /** The whole secret of a revocation that this device has begun. */
   get intended(): string | undefined {
     const { intended } = this.#record;
-    return intended && withAdmission(this.#named.secret, intended);
+    return intended && withNote(this.#named.secret, intended);
   }
 
   get announced(): string | undefined {
     const { announced } = this.#record;
-    return announced && withAdmission(this.#named.secret, announced);
+    return announced && withNote(this.#named.secret, announced);
   }
 
   keyOf(secret = this.#named.secret): string {
@@ -118,11 +119,16 @@ export class RoomSecrets {
     if (!this.#record.wasKept) this.#learn((record) => ({ ...record, wasKept: true }));
   }
 
+  noteDataKeys(keys: readonly string[]): void {
+    if (keys.every((key) => this.#record.dataKeys?.includes(key))) return;
+    void this.#note((record) => ({ ...record, dataKeys: [...new Set([...(record.dataKeys ?? []), ...keys])] }));
+  }
+
   /** Resolves, once it is durable, with the secret that a tab of this device has proposed first. */
   async intend(proposed: string): Promise<string> {
     const { secret } = this.#named;
     const change: RecordChange = (record) => ({
-      intended: admissionOf(proposed),
+      intended: noteOf(proposed),
       intendedAt: serverClock.now(),
       ...record,
     });
@@ -150,8 +156,9 @@ export class RoomSecrets {
 
   /** `revokedAt` is missing for a rotation. Resolves when the disk and the application have the secret. */
   move(secret: string, revokedAt?: number): Promise<void> {
-    const { wasKept = false } = this.#record;
-    this.#record = { ...withReplaced(this.#record, this.keyOf(), revokedAt), wasKept, isOwn: revokedAt !== undefined };
+    const { wasKept = false, dataKeys } = this.#record;
+    const lineage = withReplaced(this.#record, this.keyOf(), revokedAt);
+    this.#record = { ...lineage, wasKept, isOwn: revokedAt !== undefined, ...(dataKeys && { dataKeys }) };
     this.#named = { ...this.#named, secret };
     return this.disk.moved(secret, this.#record);
   }

@@ -18,13 +18,14 @@ import {
   type TransportPort,
 } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { mayReplace, withAdmission } from './rotation.ts';
+import { withAdmission } from '../secret/later-secret.ts';
+import { mayReplace } from './rotation.ts';
+
+type OfAllSecrets = 'rotate' | 'revoke' | 'revocation' | 'successor' | 'secret' | 'dataKeys' | 'noteDataKeys';
 
 /** The transport of one secret. */
 export interface SecretTransport
-  extends Required<
-      Omit<TransportPort, 'rotate' | 'revoke' | 'revocation' | 'successor' | 'secret' | 'keeper' | 'server'>
-    >,
+  extends Required<Omit<TransportPort, OfAllSecrets | 'keeper' | 'server'>>,
     Pick<TransportPort, 'keeper' | 'server'> {
   /** Tells all linked peers that this secret replaces the transport's own. */
   announceSecret(secret: string): void;

@@ -21,6 +21,7 @@ import { sealingOf } from './sealing.ts';
 
 const secret = createSealedSecret();
 const text = 'a surprise party';
+const storedName = (key: string): string => sealingOf({ secret, room: 'test' }).names.stored(key);
 const bytesOf = (value: string): Uint8Array => new TextEncoder().encode(value);
 const valuesOn = (disk: MemoryDisk, key: string): Buffer[] =>
   Array.from(disk.keys.get(key)?.values.values() ?? [], (value) => Buffer.from(value));
@@ -91,7 +92,9 @@ describe('[SEAL-2] a sealed room', () => {
     expect(replicas.map(({ versions }) => versions)).toMatchObject([[shown], [shown], [shown]]);
     for (const kind of ['put', 'many', 'item', 'presence'])
       expect(Buffer.concat(sent).includes(`${text} ${kind}`), kind).toBe(isPlain);
-    expect(valuesOn(disk, 'cart').map((value) => value.includes(text))).toEqual([isPlain]);
+    expect(valuesOn(disk, isPlain ? 'cart' : storedName('cart')).map((value) => value.includes(text))).toEqual([
+      isPlain,
+    ]);
   });
 
   test('takes an empty value, a full MiB and a full presence, and no more', async () => {
@@ -116,8 +119,9 @@ describe('[SEAL-2] a sealed room', () => {
     await within(ordinary.a.put('cart', ['a sibling']));
     const file = await fileOf(ordinary.a);
     expect(await effectsOf(sealed.a, file)).toEqual(['added']);
-    const stored = () => sealed.disks.map((disk) => valuesOn(disk, 'cart'));
+    const stored = () => sealed.disks.map((disk) => valuesOn(disk, storedName('cart')));
     const before = stored();
+    expect(before.flat()).toHaveLength(4);
     expect(await effectsOf(sealed.b, file)).toEqual(['same']);
     expect(stored()).toEqual(before);
     expect(Buffer.concat(before.flat()).includes(text)).toBe(false);
@@ -129,8 +133,8 @@ describe('[SEAL-2] a sealed room', () => {
 test("[SEAL-1] a store with a keeper's secret lists keys, and says why it cannot read or write", async () => {
   const { a, keeper } = await keptRoom();
   await within(a.put('cart', [text]));
-  expect(await within(all(keeper.keys()))).toEqual(['cart']);
-  await expect(within(keeper.get('cart'))).rejects.toThrow(/cannot be decrypted.*keeper's secret/);
+  expect(await within(all(keeper.keys()))).toEqual([storedName('cart')]);
+  await expect(within(keeper.get(storedName('cart')))).rejects.toThrow(/cannot be decrypted.*keeper's secret/);
   await expect(keeper.put('cart', [])).rejects.toThrow(/keeper's secret/);
   expect(() => openPresence(keeper).set({})).toThrow(/keeper's secret/);
 });
@@ -149,7 +153,7 @@ describe('[SEAL-5] a value that does not decrypt', () => {
     const { hub, a } = await ring(1, { secret });
     const stranger = await open(hub);
     await within(a.bytes.put('todo/good', bytesOf('{"title":"tea"}')));
-    await within(stranger.bytes.put('todo/bad', bytesOf('{"title":"forged"}')));
+    await within(stranger.bytes.put(storedName('todo/bad'), bytesOf('{"title":"forged"}')));
     return { a, stranger };
   }
 
@@ -173,7 +177,7 @@ describe('[SEAL-5] a value that does not decrypt', () => {
       [expect.objectContaining({ message: expect.stringMatching(/decrypt/) }), 'bad'],
     ]);
 
-    await within(stranger.bytes.put('todo/good', bytesOf('{"title":"forged"}')));
+    await within(stranger.bytes.put(storedName('todo/good'), bytesOf('{"title":"forged"}')));
     await until(() => onError.mock.calls.length === 2);
     expect(onError).toHaveBeenLastCalledWith(expect.any(DecodeError), 'good');
     expect(todos.get('good')).toEqual({ title: 'tea' });

@@ -1,8 +1,9 @@
 import { hkdfSync } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { newSecretPayload, withAdmission } from '../revocation/rotation.ts';
+import { newSecretPayload } from '../revocation/rotation.ts';
 import { createSecret, isSecret, keysOf } from './keys.ts';
-import { createSealedSecret, keeperSecretOf, withNextEpoch } from './sealed-secret.ts';
+import { noteOf, recoveredWith, withAdmission, withNote } from './later-secret.ts';
+import { createSealedSecret, keeperSecretOf, withNewDataKey, withNextEpoch } from './sealed-secret.ts';
 
 const [epoch, root] = ['0000AAECAwQFBgcICQoLDA0ODw', 'EBESExQVFhcYGRobHB0eHyAhIiMkJSYnKCkqKywtLi8'];
 const whole = `sealed.${epoch}${root}`;
@@ -17,7 +18,12 @@ test('[SEAL-1] the admission is the epoch and a tag by HKDF, and leads to the sa
 });
 
 test('[SEAL-1] a secret that was cut short is none', () => {
-  for (const secret of [createSealedSecret(), keeperSecretOf(whole)]) {
+  for (const secret of [
+    createSealedSecret(),
+    withNewDataKey(whole),
+    withNewDataKey(createSealedSecret()),
+    keeperSecretOf(whole),
+  ]) {
     expect(isSecret(secret)).toBe(true);
     for (let length = 0; length < secret.length; length++) expect(isSecret(secret.slice(0, length))).toBe(false);
   }
@@ -39,4 +45,25 @@ test("[SEAL-4] a keeper's secret makes no successor, and no rotation changes the
   expect(withAdmission(whole, createSecret())).toBeUndefined();
   expect(withAdmission(keeperSecretOf(whole), createSecret())).toBeUndefined();
   expect(withAdmission(createSecret(), keeperSecretOf(whole))).toBeUndefined();
+});
+
+test("[SEAL-8] a data key stays through a rotation, is in no admission, and reaches a later visit by the device's note", () => {
+  const revoked = withNewDataKey(withNextEpoch(whole));
+  const dataKey = revoked.slice(-43);
+  expect(revoked).toMatch(new RegExp(`^sealed\\.B0001.{22}${root}.{43}$`));
+  const rotated = withNextEpoch(revoked);
+  expect(withAdmission(revoked, keeperSecretOf(rotated))).toBe(rotated);
+  expect(rotated.endsWith(root + dataKey)).toBe(true);
+  expect(noteOf(rotated)).toBe(`${keeperSecretOf(rotated)}+${dataKey}`);
+  expect(withNote(whole, noteOf(rotated))).toBe(rotated);
+  expect(withNote(createSealedSecret(), noteOf(rotated))).toBeUndefined();
+});
+
+test('[SEAL-9] a recovery keeps the old data key, and marks it until the next revocation', () => {
+  const old = withNewDataKey(withNextEpoch(whole));
+  const lost = withNewDataKey(withNextEpoch(old));
+  const recovered = recoveredWith(old, keeperSecretOf(lost)) ?? '';
+  expect(recovered).toBe(`sealed.F${lost.slice(8, -43)}${old.slice(-43)}`);
+  expect([withNote(whole, noteOf(recovered)), withNote(lost, noteOf(recovered))]).toEqual([recovered, lost]);
+  expect([withNextEpoch(recovered), withNewDataKey(recovered)].map((secret) => secret[7])).toEqual(['F', 'B']);
 });

@@ -10,7 +10,7 @@ const portOf = (caller: string, store: AnyStore): RevokePort => internalsOf(stor
 /**
  * Shuts all other devices out of the room, as after the loss of a phone. Resolves with the new secret, which `onSecret` gets too. Unlike
  * `rotate()`, it tells that only to the server's keeper and to the tabs of this browser profile. So send the new invitation to all who stay:
- * their data comes along when they open it.
+ * their data comes along when they open it. In a sealed room, only the new secret reads later values ([SEAL-8]), so keep it.
  *
  * Rejects with a KeepError unless the room's keeper has confirmed it, or the server says that the room has none. If the sync state then says
  * `revoking`, the outcome is unknown, and the device goes on asking. Also rejects with a StorageError or a ClosedError, and with a TypeError if

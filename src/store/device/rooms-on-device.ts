@@ -5,7 +5,7 @@ import { checkFlag, checkNames, isObject, optionOf } from '../../api/options.ts'
 import type { StoredRoom } from '../../api/stored-room.ts';
 import { erase } from '../../browser/erase-room.ts';
 import { isNamedBy, storedRooms } from '../../browser/identity/stored-rooms.ts';
-import { roomSummary } from '../../browser/room-summary.ts';
+import { dataKeysOf, roomSummary } from '../../browser/room-summary.ts';
 import { formatInvitation } from '../../room/invitations/invitation.ts';
 import { Keyring, type KnownRoom } from '../../room/invitations/keyring.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
@@ -45,8 +45,9 @@ export async function pageRooms(name: string): Promise<PageRoom[]> {
 }
 
 async function pageRoomOf(stored: StoredRoom, known: KnownRoom): Promise<PageRoom> {
-  const { isUnused, values } = await roomSummary(stored, nameKey);
-  const cipher = sealingOf({ ...stored, ...known }).values;
+  const dataKeys = await dataKeysOf(stored);
+  const { names, values: cipher } = sealingOf({ ...stored, ...known }, { dataKeys: () => dataKeys });
+  const { isUnused, values } = await roomSummary(stored, names.stored(nameKey));
   const opened = (value: Uint8Array): Uint8Array[] => {
     try {
       return [cipher.open(nameKey, value)];

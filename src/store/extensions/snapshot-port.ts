@@ -2,13 +2,16 @@
 import type { TransportPort } from '../../api/ports.ts';
 import { jsonBytes } from '../../core/basics/utf8.ts';
 import type { NodeId } from '../../core/ids.ts';
-import type { Cipher } from '../../room/sealed/sealing.ts';
+import type { Names } from '../../room/sealed/names.ts';
+import type { Cipher, Sealing } from '../../room/sealed/sealing.ts';
 import { typeOf } from '../../wire/signaling/protocol.ts';
 
 type Listener = (peer: NodeId, text: string) => void;
 
 /** Its members are closures, so that it also works behind a Proxy such as Vue's. */
-export interface SnapshotPort extends Pick<Cipher, 'open'> {
+export interface SnapshotPort extends Pick<Cipher, 'open'>, Pick<Names, 'plain'> {
+  /** Resolves when the store has the room's earlier data keys, or has waited for them. */
+  keysLoaded(): Promise<void> | undefined;
   nextId(): number;
   send(peer: NodeId, message: object): void;
   /** Returns a function that ends this. */
@@ -17,13 +20,19 @@ export interface SnapshotPort extends Pick<Cipher, 'open'> {
   hear(peer: NodeId, payload: Uint8Array): boolean;
 }
 
-export function createSnapshotPort(transport: TransportPort, cipher: Cipher): SnapshotPort {
+export function createSnapshotPort(
+  transport: TransportPort,
+  { values, names }: Sealing,
+  keysLoaded: SnapshotPort['keysLoaded'],
+): SnapshotPort {
   const listeners = new Set<Listener>();
   let lastId = 0;
   /** The question that wakes a keeper comes before its store is open ([SLEEP-4]). */
   let unheard: Parameters<Listener> | undefined;
   return {
-    open: (key, stored) => cipher.open(key, stored),
+    open: (key, stored) => values.open(key, stored),
+    plain: (stored) => names.plain(stored),
+    keysLoaded,
     nextId: () => ++lastId,
     send: (peer, message) => transport.sendPayload?.(peer, jsonBytes(message)),
     listen(listener) {

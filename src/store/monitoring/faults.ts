@@ -43,7 +43,8 @@ export const createFaultPort = (parts: StoreParts, store: Store<unknown>): Fault
   transport: parts.host.ports.transport,
   self: () => parts.host.node ?? parts.opened.self,
   store: () => (parts.keeperCare || parts.driver.starting ? store : undefined),
-  observe: (tell) => observeFlow(parts.driver, tell),
+  observe: (tell) =>
+    observeFlow(parts.driver, (event) => tell('key' in event ? { ...event, key: parts.nameOf(event.key) } : event)),
   observeSiblings: (tell) => observeSiblings(parts, store, tell),
   follow: (rule) => parts.driver.cuts.follow(rule),
   unfollow: (rule) => parts.driver.cuts.unfollow(rule),
@@ -55,11 +56,12 @@ export const createFaultPort = (parts: StoreParts, store: Store<unknown>): Fault
     await parts.otherTabs?.look();
     await parts.otherTabs?.copying;
   },
-  keys: () => [...parts.node.held()].map(({ key }) => key).filter((key) => !isChunk(key)),
-  hintedKeys: () => [...parts.node.hintedKeys()],
-  holds: (prefix) => parts.node.env.holds.covers(prefix),
-  versions(key) {
+  keys: () => [...parts.node.held()].flatMap(({ key }) => parts.names.plain(key) ?? []).filter((key) => !isChunk(key)),
+  hintedKeys: () => [...parts.node.hintedKeys()].map(parts.nameOf),
+  holds: (prefix) => parts.node.env.holds.covers(parts.names.storedPrefix(prefix)),
+  versions(name) {
     const { node } = parts;
+    const key = parts.names.stored(name);
     const { self, holds } = node.env;
     const isStored =
       holds.covers(key) || node.explain(key).walk.some((step) => step.node === self && step.role === 'primary');

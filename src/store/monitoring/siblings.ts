@@ -20,7 +20,7 @@ export function observeSiblings(parts: StoreParts, store: Store<unknown>, tell: 
   store.addEventListener('membership', () => writer || tellWriter());
   store.addEventListener('change', async ({ detail: { key } }) => {
     if (!writer) tellWriter();
-    const live = parts.startedNode?.state(key).live ?? [];
+    const live = parts.startedNode?.state(parts.names.stored(key)).live ?? [];
     if (live.length < 2 || told++ >= mostSiblingEvents) return;
     // A node may take a new writer name while it runs.
     tellWriter();
@@ -33,8 +33,9 @@ export function observeSiblings(parts: StoreParts, store: Store<unknown>, tell: 
   });
 }
 
-async function storedText({ host, cipher }: StoreParts, key: string, { dot, size }: VersionMetadata) {
+async function storedText({ host, cipher, names }: StoreParts, key: string, { dot, size }: VersionMetadata) {
   if (size > mostValueBytes) return undefined;
-  const [stored] = (await host.ports.storage.read({ id: 0, key, dots: [dot], withEntry: false })).values;
+  const [stored] = (await host.ports.storage.read({ id: 0, key: names.stored(key), dots: [dot], withEntry: false }))
+    .values;
   return stored && new TextDecoder().decode(cipher.open(key, stored));
 }

@@ -9,16 +9,21 @@ import { Latest, type Signals } from '../latest.ts';
 const waitingMax = 1000;
 
 /** The iterator ends with the first of the signals. */
-export function eventsOf(traces: Pick<Traces, 'read'>, signals: Signals): AsyncIterator<TraceEvent> {
+export function eventsOf(
+  traces: Pick<Traces, 'read'>,
+  signals: Signals,
+  nameOf: (stored: string) => string,
+): AsyncIterator<TraceEvent> {
   const events = new Latest<TraceEvent>(() => stop(), waitingMax);
-  const stop = traces.read((event) => events.push(copyOf(event)));
+  const stop = traces.read((event) => events.push(copyOf(event, nameOf)));
   events.endWith(signals);
   return events;
 }
 
 /** A busy node has a thousand events a second, and `structuredClone` is slow for small objects. */
-const copyOf = (event: TraceEvent): TraceEvent => ({
+const copyOf = (event: TraceEvent, nameOf: (stored: string) => string): TraceEvent => ({
   ...event,
+  key: event.key && nameOf(event.key),
   dots: [...event.dots],
   ...(event.news && { news: [...event.news] }),
   hintFor: [...event.hintFor],

@@ -24,6 +24,7 @@ import {
 } from '../../runtime/pending-requests.ts';
 import { encodeToken } from '../../wire/token.ts';
 import type { CallOptions, Given } from '../call-options.ts';
+import type { Edge } from '../edge/edge.ts';
 import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { checkKey, encodedBy } from '../validation.ts';
 import { expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
@@ -63,6 +64,7 @@ const afterRead = ({ hasGivenUp, quorum }: GetOutcome, r: number | undefined, re
 
 interface Parts {
   readonly driver: Driver;
+  readonly edge: Edge;
   readonly cipher: Cipher;
   readonly unsynced: UnsyncedKeys;
   readonly isReadOnly: boolean;
@@ -85,6 +87,7 @@ export class KeyRequests {
   readonly readingFirst = { calls: 0, bytes: 0 };
   readonly #deletes = new PendingDeletes((key) => this.session.seen(key));
   readonly #driver: Driver;
+  readonly #edge: Edge;
   readonly #cipher: Cipher;
   readonly #times: () => Times;
   readonly #isReadOnly: boolean;
@@ -105,6 +108,7 @@ export class KeyRequests {
     this.#copying = copying;
     this.#isReadOnly = isReadOnly;
     this.#driver = driver;
+    this.#edge = parts.edge;
     this.#cipher = cipher;
     this.repeats = new Repeats(cipher);
     this.#times = times;
@@ -166,7 +170,7 @@ export class KeyRequests {
       ...(w || isPatient ? { isPatient: true as const } : {}),
     };
     const request = () => ({ kind: 'get', key, r, session: this.session.seen(key), ...how }) as const;
-    const { outcome } = expectReply(await this.#driver.request(request(), signal, request, isBulk), 'get');
+    const { outcome } = expectReply(await this.#edge.request(request(), signal, request, isBulk), 'get');
     // Later gets would wait in vain for writes that no entry has.
     if (writers) return outcome;
     this.session.saw(key, outcome.context);
@@ -193,7 +197,7 @@ export class KeyRequests {
     };
     // The core waits for the keeper alone ([KEEP-13]). A larger W also needs the tabs behind it.
     if (w > 2 && this.#awaitsKeeper(key)) await this.#keeperLink(signal);
-    const send = () => this.#driver.request(request, signal, undefined, isBulk, this.#namerOf(request, number));
+    const send = () => this.#edge.request(request, signal, undefined, isBulk, this.#namerOf(request, number));
     return this.#receiptIn(request, await (kind === 'delete' ? this.writes.afterEdits(call, signal, send) : send()));
   }
 
@@ -238,7 +242,7 @@ export class KeyRequests {
           return at > 0 && bytes > requestBytesMax;
         });
         const together = over === -1 ? rest : rest.slice(0, over);
-        this.#driver.requestTogether(together, isBulk);
+        this.#edge.requestTogether(together, isBulk);
         sent += together.length;
       }
     } catch (error) {

@@ -1,22 +1,26 @@
 /**
  * All keys of a room ([KEY-3]), page by page: each node within reach lists its next keys, and the lists are
  * merged. The invariant: the keys come in order, so that each comes once, whatever moves, comes or goes meanwhile.
+ * Encrypted names have another order, so a room that hides names lists all pages before it yields the first key ([SEAL-7]).
  */
+
 import type { KeyListing, KeysOptions } from '../../api/request-options.ts';
 import { isHidden } from '../../api/room-keys.ts';
 import type { ClientRequest, KeysOutcome } from '../../core/client-requests.ts';
 import { type KeyState, merge, nothing } from '../../core/dynamo/version/state.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { plainNames } from '../../room/sealed/names.ts';
 import type { Given } from '../call-options.ts';
 import { checkKey } from '../validation.ts';
 
 export type KeysRequest = Extract<ClientRequest, { kind: 'keys' }>;
 
-/** Throws KeyError for a prefix that no key can have. */
+/** Throws KeyError for a prefix that no key can have. `ask` gets stored names, and the application's prefix. */
 export function keysOf(
-  ask: (request: KeysRequest) => Promise<KeysOutcome>,
+  ask: (request: KeysRequest, prefix: string) => Promise<KeysOutcome>,
   { prefix = '', deleted = false }: Partial<Given<KeysOptions>>,
   showsHidden = false,
+  names = plainNames,
 ): KeyListing {
   // Typing may leave half a character at the end, which is no text. The keys are asked for by the rest.
   const whole = typeof prefix === 'string' ? prefix.replace(/[\uD800-\uDBFF]$/, '') : prefix;
@@ -30,17 +34,22 @@ export function keysOf(
     unreached = new Set();
     coverage = 1;
     let found = 0;
+    const unsorted: string[][] = [];
     for (let after: string | undefined = ''; after !== undefined;) {
-      const outcome = await ask({ kind: 'keys', prefix: whole, after });
+      const outcome = await ask({ kind: 'keys', prefix: names.storedPrefix(whole), after }, whole);
       const { states, last, left } = pageOf(outcome.listed, after);
       for (const node of outcome.unreached) unreached.add(node);
       coverage = Math.min(coverage, outcome.coverage);
-      const wanted = states.filter(([key, { live }]) => isListed(key) && (deleted || live.length > 0));
+      const wanted = states
+        .flatMap(([stored, { live }]) => ((deleted || live.length > 0) && names.plain(stored)) || [])
+        .filter(isListed);
       found += wanted.length;
       total = found + left;
-      for (const [key] of wanted) yield key;
+      if (names.hides(whole)) unsorted.push(wanted);
+      else yield* wanted;
       after = last;
     }
+    yield* unsorted.flat().sort();
   }
   return {
     [Symbol.asyncIterator]: keys,

@@ -66,8 +66,9 @@ export function followWrites(
     after({ notices, replies }) {
       for (const notice of notices) {
         const put = notice.kind === 'named' && !notice.isCopy && puts.get(notice.request);
-        if (!put) continue;
-        const { key, context, deleted, value } = put;
+        const key = put && port.keyOf(put.key);
+        if (!put || !key) continue;
+        const { context, deleted, value } = put;
         const room = internals.attachments().room().id;
         const json = deleted ? undefined : jsonOf(key, value);
         if (!tell({ room, key, dot: notice.dot, context: context.seen, isDelete: deleted, json })) stop();

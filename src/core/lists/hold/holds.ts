@@ -117,6 +117,10 @@ export class Holds {
     return this.#lasting.reasonOf(prefix) === 'asked';
   }
 
+  asked(): string[] {
+    return this.#lasting.asked();
+  }
+
   /** A member that leaves hands its held keys over as it does all others: it may have acknowledged them as an owner. */
   get #releasesAll(): boolean {
     const { leaves, ring, self } = this.#parts.env;

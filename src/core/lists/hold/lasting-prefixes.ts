@@ -65,6 +65,10 @@ export class LastingPrefixes {
     return this.#recent.has(prefix) || this.parked.has(prefix) ? 'watched' : undefined;
   }
 
+  asked(): string[] {
+    return [...this.#asked];
+  }
+
   /** The prefix that keeps a chunk on the disk. */
   pinOf(key: string): string | undefined {
     return isChunk(key) ? this.#pins.prefixOf(key) : undefined;
