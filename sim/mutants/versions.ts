@@ -38,6 +38,13 @@ export const versions: readonly Mutant[] = [
     replace: 'const others = live.slice(live.length);',
   },
   {
+    name: 'a state is merged although its receiver lacks a version that it omits',
+    file: 'dynamo/version/state.ts',
+    find: 'includes(joinSeen(own.seen, seen), omitted)',
+    replace: 'includes(joinSeen(own.seen, seen), [])',
+    test: 'sim/scenarios/deltas.test.ts',
+  },
+  {
     name: 'a write does not replace the versions that its writer has read',
     file: 'dynamo/version/state.ts',
     find: 'const seen = joinSeen(context.seen, seenOf([...touched, dot], at));',
