@@ -40,14 +40,14 @@ export const forgetting: readonly Mutant[] = [
   {
     name: 'the time of a node goes on while its machine sleeps',
     file: 'forgetting/uptime.ts',
-    find: 'this.#bornAt += ms;',
+    find: 'this.#clockOffset += ms;',
     replace: '',
     test: 'sim/scenarios/room-time.test.ts',
   },
   {
     name: 'no time passes for an absent node',
     file: 'forgetting/uptime.ts',
-    find: 'this.#bornAt -= ms;',
+    find: 'this.#clockOffset -= ms;',
     replace: '',
     test: 'sim/scenarios/forgetting.test.ts',
   },

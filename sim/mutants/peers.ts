@@ -100,7 +100,7 @@ export const peers: readonly Mutant[] = [
   {
     name: 'a visitor is a member at once',
     file: 'devices/absence/lifecycle.ts',
-    find: 'this.#isNeeded(patience, isPausing ? 0 : spareMembers)',
+    find: 'this.#isNeeded(patience, isPausing ? 0 : alternateMembers)',
     replace: 'true',
     test: 'sim/scenarios/visitors.test.ts',
   },

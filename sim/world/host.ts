@@ -35,7 +35,7 @@ export interface HostEvents {
   replied(host: Host, id: number, reply: ClientReply): void;
   stepped(host: Host, input: Input, ready: Ready): void;
   committed(host: Host, batch: WriteBatch): void;
-  /** A round has released several writes or messages together ([BATCH-2]). */
+  /** A cycle has released several writes or messages together ([BATCH-2]). */
   gathered?(): void;
 }
 

@@ -66,7 +66,7 @@ export const limits = {
   /** [AE-1] [KEY-3] The most that one message lists: bytes, and keys. */
   listBytes: 8_388_608,
   listKeys: 1000,
-  /** [AE-8] [PAGE-1] The most that a page of a pull, of puts or of gets has: keys, and bytes. Its receiver takes it in one step. */
+  /** [AE-8] [PAGE-1] The most that a page of a pull, a multi-put or a multi-get has: keys, and bytes. Its receiver takes it in one step. */
   pageKeys: 256,
   pageBytes: 131_072,
   /** [PAGE-1] Fewer gets or puts than this go one by one. */

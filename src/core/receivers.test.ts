@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { PageAnswers } from './batching/multi-answers.ts';
-import { GetPages } from './batching/multi-get.ts';
-import { PutPages } from './batching/multi-put.ts';
+import { MultiAnswers } from './batching/multi-answers.ts';
+import { MultiGets } from './batching/multi-get.ts';
+import { MultiPuts } from './batching/multi-put.ts';
 import { PullAnswers } from './batching/pull-answers.ts';
 import { Pulls } from './batching/pulls.ts';
 import type { ClientRequest } from './client-requests.ts';
@@ -53,8 +53,8 @@ const receivers: {
   'hub-lost': [{ type: 'hub-lost', node: peer }, 'ListedPeers'],
   'relay-offer': [{ type: 'relay-offer', nodes: [] }, 'RelayedLinks'],
   fetch: [{ type: 'fetch', id: 1, key: 'k' }, 'ReplicaAnswers'],
-  'store-page': [{ type: 'store-page', id: 1, states: [], strict: true }, 'PageAnswers'],
-  'fetch-page': [{ type: 'fetch-page', id: 1, keys: [] }, 'PageAnswers'],
+  'store-page': [{ type: 'store-page', id: 1, states: [], strict: true }, 'MultiAnswers'],
+  'fetch-page': [{ type: 'fetch-page', id: 1, keys: [] }, 'MultiAnswers'],
   load: [{ type: 'load', id: 1, key: 'k', dots: [] }, 'ReplicaAnswers'],
   watch: [{ type: 'watch', key: 'k', lease: 0 }, 'WatchAnswers'],
   changed: [{ type: 'changed', key: 'k', seen: [], live: [], settled: true }, 'Watches'],
@@ -106,8 +106,8 @@ const answers: { readonly [T in Answer['type']]: (id: number) => Extract<Message
 const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly prototype: CallOwner }>> = {
   put: Puts,
   get: Gets,
-  'put-page': PutPages,
-  'get-page': GetPages,
+  'multi-put': MultiPuts,
+  'multi-get': MultiGets,
   load: Loads,
   inspect: Inspections,
   search: Searches,
@@ -119,7 +119,7 @@ const messageParts = [
   Group,
   ReplicaAnswers,
   WatchAnswers,
-  PageAnswers,
+  MultiAnswers,
   Watches,
   Membership,
   Detector,

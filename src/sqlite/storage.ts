@@ -36,7 +36,7 @@ const headroomBytes = 2 * 4096;
 /** Above this share of its limit, a database may refuse even a short value. */
 const nearlyFull = 0.8;
 
-interface Group {
+interface SharedCommit {
   readonly batches: WriteBatch[];
   readonly done: Promise<void>;
   settle(error?: StorageFailure): void;
@@ -83,7 +83,7 @@ interface KeeperDisk {
 export class SqlStorage implements StoragePort {
   readonly #disk: Disk;
   #connection: Connection | undefined;
-  #gathering: Group | undefined;
+  #gathering: SharedCommit | undefined;
   /** The opening's epoch, if the disk has refused it. No key may change without it ([WAKE-2]). */
   #unsavedEpoch: Write[] = [];
   #onLost: () => void = () => undefined;
@@ -240,8 +240,8 @@ export class SqlStorage implements StoragePort {
     this.#disk.destroy();
   }
 
-  #gather(): Group {
-    let settle: Group['settle'] = () => undefined;
+  #gather(): SharedCommit {
+    let settle: SharedCommit['settle'] = () => undefined;
     const done = new Promise<void>((resolve, reject) => {
       settle = (error) => (error === undefined ? resolve() : reject(error));
     });

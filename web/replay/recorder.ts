@@ -8,7 +8,7 @@ import { type AddWinsMap, addWinsMap, type NodeId, type Store } from '../../src/
 import { editorsOf, includes, withAdditions } from '../shop/added-by.ts';
 import type { CutState } from '../state/cut-control.ts';
 import { sideIn, untilHealedS } from '../state/network-partition.ts';
-import type { Cut, Group, RoomModel } from '../state/room-model.ts';
+import type { Cut, NodeSet, RoomModel } from '../state/room-model.ts';
 import { isInTwo } from '../state/room-scene.ts';
 import { isReached } from '../state/room-tabs.ts';
 import type { Names } from '../words/animals.ts';
@@ -301,7 +301,7 @@ function enrol(log: SplitLog, { here, there }: Cut, { split }: CutState, isLater
     const wasThere = split?.halves.flat().includes(id) && !split.absent?.includes(id);
     log.tabs.push({ id, role, isFar, since: isLater && !wasThere ? log.steps.length : 0 });
   }
-  const unnamed = ({ count, tabs }: Group): number => count - tabs.filter(({ role }) => role !== 'kept').length;
+  const unnamed = ({ count, tabs }: NodeSet): number => count - tabs.filter(({ role }) => role !== 'kept').length;
   log.unlisted = [
     { count: unnamed(here), isExact: here.isExact },
     { count: unnamed(there), isExact: there.isExact },

@@ -14,13 +14,13 @@ export interface Field {
   readonly words: string;
 }
 
-export interface Group {
+export interface Fieldset {
   readonly name: 'copies' | 'patience' | 'forgetting';
   readonly title: string;
   readonly fields: readonly Field[];
 }
 
-export const groups = (): readonly Group[] => [
+export const groups = (): readonly Fieldset[] => [
   {
     name: 'copies',
     title: msg('Copies'),

@@ -17,7 +17,7 @@ import {
   changeOf,
   type Draft,
   type Field,
-  type Group,
+  type Fieldset,
   groups,
   type Refusal,
   refusalOf,
@@ -200,7 +200,7 @@ export class SettingsPanel extends LitElement {
     </form>`;
   }
 
-  #group({ title, fields }: Group, config: RingConfig, effects: readonly Effect[], refusal: Refusal | undefined) {
+  #group({ title, fields }: Fieldset, config: RingConfig, effects: readonly Effect[], refusal: Refusal | undefined) {
     return html`<fieldset ?disabled=${!this.session?.authority.mayCommand}>
       <legend>${title}</legend>
       <div class="fields">${fields.map((field) => this.#field(field, config[field.name], refusal))}</div>

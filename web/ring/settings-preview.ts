@@ -12,7 +12,7 @@ import type { Names } from '../words/animals.ts';
 import { duration } from '../words/durations.ts';
 import { count, listed, milliseconds, type Noun, share } from '../words/words.ts';
 import { type Effect, says, warns } from './effects.ts';
-import type { Group } from './settings-fields.ts';
+import type { Fieldset } from './settings-fields.ts';
 
 interface Asked {
   readonly view: NodeView;
@@ -26,7 +26,7 @@ export function preview(
   view: NodeView,
   names: Names,
   change: Partial<RingConfig>,
-): Readonly<Record<Group['name'], readonly Effect[]>> {
+): Readonly<Record<Fieldset['name'], readonly Effect[]>> {
   const now = view.ring.config;
   const { n = now.n, r = now.r, w = now.w, ...times } = change;
   // N, R and W limit each other. Each time stands alone.

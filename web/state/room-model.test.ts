@@ -9,7 +9,7 @@ import { commandKey } from './network-partition.ts';
 import { Outages } from './outages.ts';
 import { People } from './people.ts';
 import type { Authority } from './room-commands.ts';
-import { type Group, type RoomModel, roomModel } from './room-model.ts';
+import { type NodeSet, type RoomModel, roomModel } from './room-model.ts';
 import { sceneLinks, sceneNodes } from './room-scene.ts';
 import { counted, named, untilText } from './room-words.ts';
 
@@ -116,7 +116,7 @@ const nth = (at: number): Page => found(pages.at(at));
 
 const idsOf = (tabs: readonly { readonly id: NodeId }[]) => tabs.map(({ id }) => id).toSorted();
 
-const shown = (group: Group | undefined) =>
+const shown = (group: NodeSet | undefined) =>
   group && { ids: idsOf(group.tabs), count: group.count, isExact: group.isExact };
 const truly = (tabs: readonly Page[]) => ({ ids: idsOf(tabs), count: tabs.length, isExact: true });
 

@@ -19,15 +19,15 @@ export interface RoomModel {
   /** The name of any node, also of one that is no longer in the room. */
   readonly names: Names;
   /** The tabs that are open, on both sides of a cut. */
-  readonly open: Group;
+  readonly open: NodeSet;
   /** The tabs that answer, with this one. */
-  readonly reached: Group;
+  readonly reached: NodeSet;
   /** The tabs that should answer and do not: silent ones, and closed members that still own data. None is behind a cut of this tab. */
-  readonly missing: Group;
+  readonly missing: NodeSet;
   /** The tabs to which a link is being made, so their silence is no trouble yet. Those that it can name are among `missing`. */
-  readonly connecting: Group;
+  readonly connecting: NodeSet;
   /** The open tabs that own nothing. */
-  readonly visitors: Group;
+  readonly visitors: NodeSet;
   /** The member that has just joined, if it stores any data. */
   readonly newcomer: Newcomer | undefined;
   /** Whether a split begins in a moment. */
@@ -39,7 +39,7 @@ export interface RoomModel {
 }
 
 /** Some nodes of the room. room-words.ts counts and names them. */
-export interface Group {
+export interface NodeSet {
   /** Those that this tab can name, with kept nodes. */
   readonly tabs: readonly Tab[];
   /** The number of tabs, with the visitors of a crowd that this tab cannot name. A kept node is no tab. */
@@ -62,9 +62,9 @@ export interface Cut {
   /** The same for any node, also for a closed one. */
   sideOf(node: NodeId): number | undefined;
   /** The side of this tab, with this tab. */
-  readonly here: Group;
+  readonly here: NodeSet;
   /** The other side as it was when the cut began: no news crosses a cut. It is empty if all tabs there were closed by then. */
-  readonly there: Group;
+  readonly there: NodeSet;
   readonly end: CutEnd;
   /** Whether this tab can end the cut. */
   readonly mayHeal: boolean;
@@ -78,7 +78,7 @@ export type CutEnd = { readonly by: 'time'; readonly seconds: number } | { reado
 /** Tabs that a command has paused or killed, and that do not answer. */
 export interface Outage {
   readonly kind: OutageKind;
-  readonly stopped: Group;
+  readonly stopped: NodeSet;
   /** Until they continue. */
   readonly seconds: number;
 }
@@ -153,23 +153,23 @@ function withClosedTabs(view: NodeView, { outage, now = 0 }: RoomFacts): NodeVie
   };
 }
 
-export const groupOf = (tabs: readonly Tab[], unnamed = 0, isExact = true): Group => ({
+export const groupOf = (tabs: readonly Tab[], unnamed = 0, isExact = true): NodeSet => ({
   tabs,
   count: tabs.filter(({ role }) => role !== 'kept').length + unnamed,
   isExact,
 });
 
-export const isEmpty = ({ tabs, count }: Group): boolean => tabs.length + count === 0;
+export const isEmpty = ({ tabs, count }: NodeSet): boolean => tabs.length + count === 0;
 
 /** The missing tabs that have said goodbye. Their user has closed them, so nothing is wrong. */
-export const closedOf = ({ missing }: RoomModel): Group =>
+export const closedOf = ({ missing }: RoomModel): NodeSet =>
   groupOf(missing.tabs.filter(({ state }) => state === 'closed'));
 
 const isMissing = ({ state, side }: Tab): boolean =>
   side !== 'there' && state !== 'reached' && state !== 'out' && state !== 'left';
 
 /** A tab that has only just opened has a link, and is neither a member nor a visitor yet. */
-function connectingOf(nodes: ReadonlySet<NodeId> | undefined, tabs: readonly Tab[], { links }: NodeView): Group {
+function connectingOf(nodes: ReadonlySet<NodeId> | undefined, tabs: readonly Tab[], { links }: NodeView): NodeSet {
   const unnamed = links.filter(
     ({ peer, state }) => nodes?.has(peer) && state !== 'closed' && !tabs.some(({ id }) => id === peer),
   );

@@ -1,10 +1,10 @@
 /** The groups and times of the room's model, in words. */
 import { msg, str } from '@lit/localize';
 import { count, listed } from '../words/words.ts';
-import { type CutEnd, closedOf, type Group, type RoomModel } from './room-model.ts';
+import { type CutEnd, closedOf, type NodeSet, type RoomModel } from './room-model.ts';
 
 /** "3 tabs", "at least 5 tabs", "2 tabs and 1 kept node" */
-export function counted({ tabs, count: amount, isExact }: Group): string {
+export function counted({ tabs, count: amount, isExact }: NodeSet): string {
   const kept = tabs.filter(({ role }) => role === 'kept').length;
   const parts = [
     ...(amount > 0 || kept === 0 ? [count(amount, 'tab')] : []),
@@ -14,7 +14,7 @@ export function counted({ tabs, count: amount, isExact }: Group): string {
 }
 
 /** "Ben and Chloé" for a few nodes that all have a name; otherwise their number, as `counted` says it. */
-export function named(group: Group, most = 3): string {
+export function named(group: NodeSet, most = 3): string {
   const { tabs, isExact } = group;
   const areAllNamed = isExact && tabs.filter(({ role }) => role !== 'kept').length === group.count;
   if (!areAllNamed || tabs.length === 0 || tabs.length > most) return counted(group);

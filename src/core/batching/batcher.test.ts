@@ -39,7 +39,7 @@ test('[BATCH-2] the effects of other inputs leave at once, and need no timer', (
   expect(batcher.dueAt).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('[BATCH-2] a round commits all writes together, and then sends all messages with the acks', () => {
+test('[BATCH-2] a cycle commits all writes together, and then sends all messages with the acks', () => {
   const batcher = gathering();
   expect(batcher.due(PAUSE_MS - 1)).toEqual(nothing);
   expect(batcher.due(PAUSE_MS)).toEqual({ writes: [batch(1), batch(2)], sends: [] });
@@ -63,7 +63,7 @@ test.each([
   expect(batcher.dueAt).toBe(PAUSE_MS + commitMs + pauseMs);
 });
 
-/** Runs a round from this time on, with a commit unless `commitMs` is undefined. Returns the pause that follows. */
+/** Runs a cycle from this time on, with a commit unless `commitMs` is undefined. Returns the pause that follows. */
 function pauseAfter(batcher: Batcher, at: number, commitMs: number | undefined): number {
   batcher.take(patient, { ...none, writes: commitMs === undefined ? undefined : batch(at), sends: [ask('a', at)] });
   batcher.due(at);
@@ -75,11 +75,11 @@ function pauseAfter(batcher: Batcher, at: number, commitMs: number | undefined):
 test('[BATCH-2] one quick commit does not end the pauses of a saturated machine, and many do', () => {
   const batcher = new Batcher();
   pauseAfter(batcher, 0, 20);
-  const pauses = Array.from({ length: 40 }, (_, round) => pauseAfter(batcher, 100 * (round + 1), 2));
+  const pauses = Array.from({ length: 40 }, (_, cycle) => pauseAfter(batcher, 100 * (cycle + 1), 2));
   expect([pauses[0], pauses.at(-1)]).toEqual([PAUSE_MS, 2]);
 });
 
-test('[BATCH-2] rounds without a commit keep the short pause for a second', () => {
+test('[BATCH-2] cycles without a commit keep the short pause for a second', () => {
   const batcher = new Batcher();
   pauseAfter(batcher, 0, 3);
   expect([500, 1500].map((at) => pauseAfter(batcher, at, undefined))).toEqual([2, PAUSE_MS]);
@@ -102,7 +102,7 @@ test('[BATCH-2] a read of another key leaves the writes waiting', () => {
   expect(gathering().take(urgent, { ...none, reads })).toEqual(nothing);
 });
 
-test('[BATCH-2] background messages and the note join a round, and begin none', () => {
+test('[BATCH-2] background messages and the note join a cycle, and begin none', () => {
   const note: WriteBatch = { id: 3, writes: [{ kind: 'alive', alive: { uptime: 0, at: 0 } }], strict: false };
   const sends: Send[] = [{ to: 'c', message: { type: 'unsynced', states: [], copies: [] } }];
   const effects = { ...none, writes: note, sends };

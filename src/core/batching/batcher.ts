@@ -1,13 +1,13 @@
 /**
  * Group commit and message batching for a busy node ([BATCH-2]). Each disk commit and each network frame costs a browser far more than its
- * content. So the batcher holds back the writes and messages of requests that may wait, and releases them together in rounds. The browser's
+ * content. So the batcher holds back the writes and messages of requests that may wait, and releases them together in cycles. The browser's
  * driver and the simulator's pass all writes and messages through it.
  *
  *   pause ──► the writes go to the disk ──they have ended, or timed out──► the messages leave ──► pause
  *
  * The messages follow the commit, so that they share their frames with its acks. The busier the machine, the longer its commits take,
  * and the longer the pause. So a machine with time to spare hardly waits, and an overloaded one makes fewer frames and commits.
- * Background work begins no round, but joins one that is due anyway.
+ * Background work begins no cycle, but joins one that is due anyway.
  * The invariants: writes keep their order, and so do the messages to each peer. If the driver's timer is on time, nothing waits
  * longer than `NODE_WAIT_MS`.
  */
@@ -27,7 +27,7 @@ const AVERAGE = {
   /** An average that is older than this is ignored, since a load of only gets makes no commits to measure. The machine then counts as saturated. */
   validMs: 1000,
 };
-/** How long the messages of a round wait for its commit, in ms. If it takes longer, its acks need frames of their own. */
+/** How long the messages of a cycle wait for its commit, in ms. If it takes longer, its acks need frames of their own. */
 const COMMIT_MS = 150;
 /** The longest that one node holds anything back, in ms: the longest pause, and then a commit. */
 export const NODE_WAIT_MS = 2 * COMMIT_MS;
@@ -35,7 +35,7 @@ export const NODE_WAIT_MS = 2 * COMMIT_MS;
 export const ROUND_TRIP_WAIT_MS = 2 * NODE_WAIT_MS;
 
 /** Anti-entropy's hashes, and the sync state's questions and answers. No request waits for them. */
-const BACKGROUND: ReadonlySet<MessageType> = new Set([
+const BACKGCYCLE: ReadonlySet<MessageType> = new Set([
   'compare',
   'compared',
   'descend',
@@ -58,16 +58,16 @@ export class Batcher {
   readonly #sends = new Map<NodeId, Send[]>();
   /** When the pause or the wait for the commit is over. */
   #until = Number.NEGATIVE_INFINITY;
-  /** The last write of this round, while the messages wait for it. Undefined in a pause. */
+  /** The last write of this cycle, while the messages wait for it. Undefined in a pause. */
   #committing: { readonly id: number; readonly since: number } | undefined;
   #average = { ms: 0, at: Number.NEGATIVE_INFINITY };
 
   /** When `due` has something to release. It may be in the past, and is Infinity if nothing waits. */
   get dueAt(): number {
-    return this.#hasRound ? this.#until : Number.POSITIVE_INFINITY;
+    return this.#hasCycle ? this.#until : Number.POSITIVE_INFINITY;
   }
 
-  get #hasRound(): boolean {
+  get #hasCycle(): boolean {
     return this.size > 0 || this.#committing !== undefined;
   }
 
@@ -82,14 +82,14 @@ export class Batcher {
    */
   take(input: Input, { writes, reads, sends }: Pick<Ready, 'writes' | 'reads' | 'sends'>): Released {
     const isPatient = mayWait(input);
-    const hasRound = this.#hasRound;
+    const hasCycle = this.#hasCycle;
     const isUrgentWrite = writes !== undefined && !isPatient && !(isNote(writes) && this.#writes.length > 0);
     if (writes !== undefined) this.#writes.push(writes);
     // A read must find all earlier writes of its key.
     const mustWrite = isUrgentWrite || reads.some(({ key }) => this.#hasWriteOf(key));
     const leaving: Send[] = [];
     for (const send of sends) {
-      const waits = BACKGROUND.has(send.message.type) ? hasRound : isPatient && isOfWaitingRequest(send.message);
+      const waits = BACKGCYCLE.has(send.message.type) ? hasCycle : isPatient && isOfWaitingRequest(send.message);
       if (waits) this.#gather(send);
       else leaving.push(...this.#takeSendsTo(send.to), send);
     }
@@ -98,17 +98,17 @@ export class Batcher {
 
   /** A write has ended. `acks`: the messages that have waited for it. */
   ended(now: number, write: number, acks: readonly Send[]): Released {
-    if (write === this.#committing?.id) return { writes: [], sends: [...this.#endRound(now), ...acks] };
+    if (write === this.#committing?.id) return { writes: [], sends: [...this.#endCycle(now), ...acks] };
     return { writes: [], sends: acks.flatMap((ack) => [...this.#takeSendsTo(ack.to), ack]) };
   }
 
   /** Releases whatever has waited long enough. */
   due(now: number): Released {
     if (now < this.dueAt) return nothing;
-    if (this.#committing !== undefined) return { writes: [], sends: this.#endRound(now) };
+    if (this.#committing !== undefined) return { writes: [], sends: this.#endCycle(now) };
     const writes = this.takeWrites();
     const last = writes.at(-1);
-    if (last === undefined) return { writes, sends: this.#endRound(now) };
+    if (last === undefined) return { writes, sends: this.#endCycle(now) };
     this.#committing = { id: last.id, since: now };
     this.#until = now + COMMIT_MS;
     return { writes, sends: [] };
@@ -126,7 +126,7 @@ export class Batcher {
     return writes;
   }
 
-  #endRound(now: number): readonly Send[] {
+  #endCycle(now: number): readonly Send[] {
     const commitMs = Math.min(COMMIT_MS, now - (this.#committing?.since ?? now));
     if (this.#committing !== undefined) {
       const before = this.#averageMs(now) ?? commitMs;

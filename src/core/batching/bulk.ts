@@ -1,6 +1,6 @@
 /**
  * An import or `getMany` makes thousands of requests, and a message for each would be slow. This file gathers such gets and puts into
- * *pages*, messages with many keys, which multi-get.ts and multi-put.ts send ([PAGE-1]). If there are too few, they go one by one.
+ * *multi-gets* and *multi-puts*, which multi-get.ts and multi-put.ts send ([PAGE-1]). If there are too few, they go one by one.
  * The invariant: a request waits here only until the node gets an input that is not a bulk request.
  * Shortcut: `putMany` of 5,000 keys takes 1.0 to 1.1 s of CPU time instead of 1.6 to 2.6 s.
  * Scenarios: sim/scenarios/pages.test.ts.
@@ -17,9 +17,9 @@ export interface Asked<R> {
   readonly request: R;
 }
 
-/** Takes requests of one kind: a page of them, or a single one. */
+/** Takes requests of one kind: many of them, or a single one. */
 interface Coordinators<R> {
-  readonly pages: { request(asked: readonly Asked<R>[]): void };
+  readonly multi: { request(asked: readonly Asked<R>[]): void };
   readonly singles: { request(client: number, request: R): void };
 }
 
@@ -43,7 +43,7 @@ export class Bulk {
   }
 
   /**
-   * Adds the request to the next page. Returns false if it cannot go in one. A put with a given `dot` repeats an
+   * Adds the request to the next multi-get or multi-put. Returns false if it cannot go in one. A put with a given `dot` repeats an
    * existing write, as the import of an exported key does, and has other rules ([VER-6]).
    */
   gather(client: number, request: ClientRequest): boolean {
@@ -70,8 +70,8 @@ export class Bulk {
     if (this.#gets.length > 0) this.#begin(this.#gets.splice(0), this.#ofGets);
   }
 
-  #begin<R>(asked: readonly Asked<R>[], { pages, singles }: Coordinators<R>): void {
-    if (asked.length >= this.#limits.leastPageKeys) pages.request(asked);
+  #begin<R>(asked: readonly Asked<R>[], { multi, singles }: Coordinators<R>): void {
+    if (asked.length >= this.#limits.leastPageKeys) multi.request(asked);
     else for (const { client, request } of asked) singles.request(client, request);
   }
 }

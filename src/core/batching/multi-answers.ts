@@ -1,8 +1,8 @@
 /**
- * The replica's side of bulk puts and gets, whose coordinator sends many keys in one message, a *page* ([PAGE-2], [PAGE-3]).
- * The replica answers each page with one message. If a key needs an answer of its own, the replica refuses the page of puts, or
- * leaves the key out of the page of gets. The coordinator then sends single requests, which replica-answers.ts handles.
- * The invariant: a page of puts is acked only when all of it is on disk.
+ * The replica's side of multi-puts and multi-gets, which have many keys in one message ([PAGE-2], [PAGE-3]). The replica answers each with one
+ * message. If a key needs an answer of its own, the replica refuses the multi-put, or leaves the key out of its answer to the multi-get. The
+ * coordinator then sends single requests, which replica-answers.ts handles.
+ * The invariant: a multi-put is acked only when all of it is on disk.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
 
@@ -23,7 +23,7 @@ import type { Handlers } from '../step/handlers.ts';
 const refusalsKept = 256;
 
 /**
- * The ack of a page that waits for several disk writes. Some of its keys were being written already, as when this node
+ * The ack of a multi-put that waits for several disk writes. Some of its keys were being written already, as when this node
  * has saved its own puts before sending them (hold/held-puts.ts).
  */
 interface WaitingAck {
@@ -33,12 +33,12 @@ interface WaitingAck {
   readonly writes: Set<number>;
 }
 
-export class PageAnswers {
+export class MultiAnswers {
   readonly #env: Needs<'out' | 'reach'>;
   readonly #replica: Replica;
   readonly #answers: ReplicaAnswers;
   readonly #entrance: Entrance;
-  /** The last pages that were refused. A duplicate of one must not be stored: a client may have been told since that its put has failed ([VER-6]). */
+  /** The last multi-puts that were refused. A duplicate of one must not be stored: a client may have been told since that its put has failed ([VER-6]). */
   #refused: readonly string[] = [];
   readonly #waiting = new Set<WaitingAck>();
 
@@ -57,7 +57,7 @@ export class PageAnswers {
     });
   }
 
-  /** If this node has started without loading its entries (see entry-loader.ts), the caller must have loaded those of the page's keys. */
+  /** If this node has started without loading its entries (see entry-loader.ts), the caller must have loaded those of the message's keys. */
   receive(from: NodeId, message: MessageOf<'store-page' | 'fetch-page'>): void {
     if (message.type === 'store-page') this.#store(from, message);
     else this.#fetch(from, message);
@@ -77,7 +77,7 @@ export class PageAnswers {
     else this.#answers.acknowledge(from, id, strict, [...writes][0]);
   }
 
-  /** A disk write has ended. If it has failed, the page is refused. Its other disk writes may succeed, so each put needs an answer of its own. */
+  /** A disk write has ended. If it has failed, the multi-put is refused. Its other disk writes may succeed, so each put needs an answer of its own. */
   writeEnded(write: number, complete: boolean): void {
     for (const ack of this.#waiting) {
       const { to, id, strict, writes } = ack;
@@ -115,7 +115,7 @@ export class PageAnswers {
     }
   }
 
-  /** The keys whose values are short ([VER-14]), as many as fit into a page. */
+  /** The keys whose values are short ([VER-14]), as many as fit into a message. */
   #fitting(keys: readonly string[]): string[] {
     const { pageBytes, answerBytes } = this.#env.limits;
     let left = pageBytes;

@@ -1,11 +1,11 @@
 /**
- * Coordinates many gets at once, as for `getMany` or an export, without a message for each key ([PAGE-3]). Each owner is asked
- * for its share of the keys in one message, a *page*, and answers with one. Only the case without faults is handled here.
+ * Coordinates a *multi-get*: many gets at once, as for `getMany` or an export, without a message for each key ([PAGE-3]). Each owner is asked
+ * for its share of the keys in one message, and answers with one. Only the case without faults is handled here.
  *
  *   gets ─► a `fetch-page` to R owners of each key ─► each get is answered when its R owners have answered
  *             └ an owner leaves the key out, is suspected, late or silent, or the answers do not suffice: the get begins again alone (get.ts)
  *
- * The invariant: a page answers a get only if that get alone, with the same answers, would have met its quorum.
+ * The invariant: a multi-get answers a get only if that get alone, with the same answers, would have met its quorum.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
 
@@ -26,7 +26,7 @@ import type { Asked } from './bulk.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'inventory' | 'pacing' | 'keptNodes'>;
 
-interface PagedGet extends Asked<GetRequest> {
+interface BundledGet extends Asked<GetRequest> {
   readonly readers: readonly NodeId[];
   readonly answers: Answers;
   readonly askedAt: number;
@@ -35,14 +35,14 @@ interface PagedGet extends Asked<GetRequest> {
 }
 
 /** By owner that has not answered yet, the gets that it was asked for. */
-type Page = Map<NodeId, PagedGet[]>;
+type MultiGet = Map<NodeId, BundledGet[]>;
 
-export class GetPages implements CallOwner {
+export class MultiGets implements CallOwner {
   readonly #env: Env;
   readonly #gets: Gets;
   readonly #writer: Writer;
   readonly #replica: Replica;
-  readonly #pages = new Map<number, Page>();
+  readonly #multis = new Map<number, MultiGet>();
 
   constructor(env: Env, gets: Gets, writer: Writer, replica: Replica) {
     this.#env = env;
@@ -52,11 +52,11 @@ export class GetPages implements CallOwner {
   }
 
   register(on: Handlers): void {
-    on.callers.set('get-page', this);
+    on.callers.set('multi-get', this);
   }
 
   request(asked: readonly Asked<GetRequest>[]): void {
-    const page: Page = new Map();
+    const multi: MultiGet = new Map();
     for (const { client, request } of asked) {
       const readers = this.#readersOf(request);
       if (readers === undefined) {
@@ -66,17 +66,17 @@ export class GetPages implements CallOwner {
       const answers = new Answers(request.session);
       const get = { client, request, readers, answers, askedAt: this.#env.now, isOver: false };
       for (const reader of readers) {
-        const share = page.get(reader);
+        const share = multi.get(reader);
         if (share) share.push(get);
-        else page.set(reader, [get]);
+        else multi.set(reader, [get]);
       }
     }
-    if (page.size > 0) this.#send(page, asked.length);
+    if (multi.size > 0) this.#send(multi, asked.length);
   }
 
   /**
    * The nodes to ask for the key: R owners, this node first ([GET-3]), and the keeper ([KEEP-14]). Undefined if the get
-   * cannot go in a page: too few owners are ready, or nodes that do not own the key may have it as well ([GET-9]).
+   * cannot go in a multi-get: too few owners are ready, or nodes that do not own the key may have it as well ([GET-9]).
    */
   #readersOf({ key, r, writers = [] }: GetRequest): readonly NodeId[] | undefined {
     const env = this.#env;
@@ -95,23 +95,23 @@ export class GetPages implements CallOwner {
     return [...new Set([...owners.sort((a, b) => rank(a) - rank(b)).slice(0, needed), ...kept])];
   }
 
-  #send(page: Page, keys: number): void {
+  #send(multi: MultiGet, keys: number): void {
     const { calls, out, timers, now, times, limits } = this.#env;
-    const id = calls.begin('get-page', ...page.keys());
-    this.#pages.set(id, page);
-    for (const [owner, share] of page) {
+    const id = calls.begin('multi-get', ...multi.keys());
+    this.#multis.set(id, multi);
+    for (const [owner, share] of multi) {
       const writers = share.map(({ request }) => request.writers ?? []);
       const asked = writers.some(({ length }) => length > 0) && { writers };
       out.send(owner, { type: 'fetch-page', id, keys: share.map(({ request }) => request.key), ...asked });
     }
     out.mark('get-page');
-    checkLater(this.#env, 'get-page', id);
-    // The size of the answers is not known yet. So the deadline assumes the largest answer for a full page, and proportionally less for fewer keys.
+    checkLater(this.#env, 'multi-get', id);
+    // The size of the answers is not known yet. So the deadline assumes the largest answer for a full multi-get, and proportionally less for fewer keys.
     const bytes = (keys / limits.pageKeys) * limits.pageBytes;
-    timers.at(now + Math.min(lateAfter(bytes, times), this.#longestMs), { kind: 'end', of: 'get-page', id });
+    timers.at(now + Math.min(lateAfter(bytes, times), this.#longestMs), { kind: 'end', of: 'multi-get', id });
   }
 
-  /** A page may use half of the request timeout. The other half is left for the gets that begin again alone ([REQ-1]). */
+  /** A multi-get may use half of the request timeout. The other half is left for the gets that begin again alone ([REQ-1]). */
   get #longestMs(): number {
     return this.#env.times.requestTimeout / 2;
   }
@@ -127,13 +127,13 @@ export class GetPages implements CallOwner {
 
   /** The gets that wait for a silent owner begin again alone (checks.ts). */
   passSilent(id: number): void {
-    for (const owner of [...(this.#pages.get(id)?.keys() ?? [])])
+    for (const owner of [...(this.#multis.get(id)?.keys() ?? [])])
       if (this.#env.silence.isSilent(owner)) this.#heard(id, owner, new Map());
   }
 
   /** The owners that have not answered are late. The gets that begin again ask them last. */
   end(id: number): void {
-    for (const owner of [...(this.#pages.get(id)?.keys() ?? [])]) {
+    for (const owner of [...(this.#multis.get(id)?.keys() ?? [])]) {
       this.#env.silence.missed(owner);
       this.#heard(id, owner, new Map());
     }
@@ -141,17 +141,17 @@ export class GetPages implements CallOwner {
 
   /** `states`: all keys in the owner's answer. If a key is not among them, its get begins again alone. */
   #heard(id: number, owner: NodeId, states: ReadonlyMap<string, KeyedState>): void {
-    const page = this.#pages.get(id);
-    const share = page?.get(owner);
-    if (page === undefined || share === undefined) return;
-    page.delete(owner);
+    const multi = this.#multis.get(id);
+    const share = multi?.get(owner);
+    if (multi === undefined || share === undefined) return;
+    multi.delete(owner);
     for (const get of share) if (!get.isOver) this.#add(get, owner, states.get(get.request.key));
-    if (page.size > 0) return;
-    this.#pages.delete(id);
+    if (multi.size > 0) return;
+    this.#multis.delete(id);
     this.#env.calls.end(id);
   }
 
-  #add(get: PagedGet, owner: NodeId, state: KeyedState | undefined): void {
+  #add(get: BundledGet, owner: NodeId, state: KeyedState | undefined): void {
     if (state === undefined) return this.#beginAlone(get);
     const env = this.#env;
     const { client, readers, answers } = get;
@@ -167,7 +167,7 @@ export class GetPages implements CallOwner {
     readRepair(env, state.key, answers, asked, () => get.askedAt);
   }
 
-  #beginAlone(get: PagedGet): void {
+  #beginAlone(get: BundledGet): void {
     get.isOver = true;
     this.#env.out.mark('get-left-page');
     this.#gets.request(get.client, get.request, false, Math.min(this.#env.now - get.askedAt, this.#longestMs));

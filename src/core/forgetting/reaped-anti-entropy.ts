@@ -3,9 +3,9 @@
  * record could keep a deleted value, and the Merkle trees do not cover the set. So each node shares its set with the linked members, and
  * with other linked nodes that store keys of a prefix ([REAP-3]):
  *
- *   digests of all shards ─► the peer names those that differ ─► a *round* finds and sends what it lacks (reaped-comparison.ts)
+ *   digests of all shards ─► the peer names those that differ ─► a *comparison* finds and sends what it lacks (reaped-comparison.ts)
  *
- * If a kept node is reachable, that node has all records. A peer on a short visit is then *spared* the records from before its own oldest
+ * If a kept node is reachable, that node has all records. A peer on a short visit is then *exempt* from the records from before its own oldest
  * one ([REAP-8]).
  *
  * The invariant: a shard counts as told only after the peer has it on disk. A node with an empty set sends nothing.
@@ -25,7 +25,7 @@ import type { RoomSummary } from '../notes/keeper-note.ts';
 import type { Handlers } from '../step/handlers.ts';
 import { REAPED_SHARDS } from '../storage.ts';
 import type { Forgetting } from './forgetting.ts';
-import { ReapedRound } from './reaped-comparison.ts';
+import { ReapedComparison } from './reaped-comparison.ts';
 import type { ReapedSet } from './reaped-set.ts';
 
 type Env = Needs<'out' | 'calls' | 'random' | 'reach' | 'pacing' | 'holds'>;
@@ -33,17 +33,17 @@ type Env = Needs<'out' | 'calls' | 'random' | 'reach' | 'pacing' | 'holds'>;
 /** A set of up to this many records is always sent whole. */
 const SMALL_SET = 256;
 
-/** In ms. After this time, a peer also gets the old records that it was spared. */
+/** In ms. After this time, a peer also gets the old records from which it was exempt. */
 const LONG_VISIT = 60_000;
 
-/** In ms: the shortest pause between two rounds with a peer. */
+/** In ms: the shortest pause between two comparisons with a peer. */
 const FIRST_PAUSE = 250;
 
 interface Progress {
-  /** The digest of each shard at the first request. At the end the peer has at least these records, unless it is spared some. */
+  /** The digest of each shard at the first request. At the end the peer has at least these records, unless it is exempt from some. */
   readonly digests: readonly string[];
   /** Undefined until the peer has answered the first request. */
-  readonly round?: ReapedRound;
+  readonly comparison?: ReapedComparison;
 }
 
 /** A `reaped` message that the peer has not answered yet. */
@@ -72,12 +72,12 @@ export class ReapedAntiEntropy {
   readonly #putOff = new Map<NodeId, MessageOf<'reaped'>>();
   /** By peer and shard, the digest of the records that the peer has confirmed. */
   readonly #told = new Map<NodeId, readonly string[]>();
-  /** By peer, when its first round began. */
+  /** By peer, when its first comparison began. */
   readonly #metAt = new Map<NodeId, number>();
-  /** The spared peers: they count as having the set, although they were not sent its old records. */
-  readonly #spared = new Set<NodeId>();
-  /** By peer, the pause after the last round. It doubles while the set keeps changing, as it does if a crowd writes one key. */
-  readonly #pauses = new Map<NodeId, { readonly rounds: number; readonly until: number }>();
+  /** The exempt peers: they count as having the set, although they were not sent its old records. */
+  readonly #exempt = new Set<NodeId>();
+  /** By peer, the pause after the last comparison. It doubles while the set keeps changing, as it does if a crowd writes one key. */
+  readonly #pauses = new Map<NodeId, { readonly comparisons: number; readonly until: number }>();
 
   constructor(env: Env, replica: Replica<ReapedSet>, forgetting: Forgetting, neighbours: Neighbours) {
     this.#neighbours = neighbours;
@@ -101,17 +101,17 @@ export class ReapedAntiEntropy {
   #startOver(peer: NodeId): void {
     this.#requests.delete(peer);
     this.#told.delete(peer);
-    this.#spared.delete(peer);
+    this.#exempt.delete(peer);
   }
 
   /**
-   * Saves the spared peers in the summary from which the keeper wakes. Their digests differ from this node's, so without this list, it
+   * Saves the exempt peers in the summary from which the keeper wakes. Their digests differ from this node's, so without this list, it
    * would parse the set at each wake to compare with them again ([REAP-12]).
    */
   toStore(): Pick<RoomSummary, 'reaped'> {
     const { reaped } = this.#replica;
     if (reaped.isEmpty || !reaped.isSaved) return {};
-    const spared = this.#env.reach.linked().filter((peer) => this.#spared.has(peer) && this.#isTold(peer));
+    const spared = this.#env.reach.linked().filter((peer) => this.#exempt.has(peer) && this.#isTold(peer));
     return { reaped: { digests: reaped.digests(), spared } };
   }
 
@@ -120,13 +120,13 @@ export class ReapedAntiEntropy {
     for (const peer of reaped.spared) {
       this.#told.set(peer, reaped.digests);
       this.#metAt.set(peer, this.#env.now);
-      this.#spared.add(peer);
+      this.#exempt.add(peer);
     }
   }
 
   tick(): void {
     for (const [from, message] of [...this.#putOff]) this.#answer(from, message);
-    for (const peer of this.#spared) if (!this.#maySpare(peer)) this.#startOver(peer);
+    for (const peer of this.#exempt) if (!this.#mayExempt(peer)) this.#startOver(peer);
     this.share();
   }
 
@@ -157,7 +157,7 @@ export class ReapedAntiEntropy {
   /** Whether this node may leave: a receiver has the whole set, or there is no receiver. */
   get isHandedOver(): boolean {
     const receivers = this.#receivers();
-    return receivers.length === 0 || receivers.some((peer) => this.#isTold(peer) && !this.#spared.has(peer));
+    return receivers.length === 0 || receivers.some((peer) => this.#isTold(peer) && !this.#exempt.has(peer));
   }
 
   /**
@@ -179,7 +179,7 @@ export class ReapedAntiEntropy {
   }
 
   /** Whether the peer can do without old records for now. A kept node has them all, and meets each device that returns with a deleted value. */
-  #maySpare(peer: NodeId): boolean {
+  #mayExempt(peer: NodeId): boolean {
     const { leaves, now, reach, ring } = this.#env;
     const kept = keptNodesOf(ring);
     if (leaves || kept.includes(peer) || !kept.some((node) => reach.isUsable(node))) return false;
@@ -190,7 +190,7 @@ export class ReapedAntiEntropy {
     const { calls, now, out, times } = this.#env;
     const id = calls.nextId();
     const digests = this.#replica.reaped.digests();
-    const periods = progress.round?.periods ?? [];
+    const periods = progress.comparison?.periods ?? [];
     this.#requests.set(peer, { ...progress, id, dueAt: now + times.requestTimeout });
     out.send(peer, { type: 'reaped', id, digests, records: records.toSorted(byFingerprint), periods });
   }
@@ -235,28 +235,31 @@ export class ReapedAntiEntropy {
     const { digests } = request;
     if (ack.differ.length === 0) return this.#end(from, digests);
     if (this.#owesWrites) return;
-    const round = request.round ?? this.#beginRound(from, ack);
-    const records = request.round ? round.answered(ack.summaries) : round.begin();
-    if (records.length + round.periods.length > 0) this.#send(from, { digests, round }, records);
+    const comparison = request.comparison ?? this.#beginComparison(from, ack);
+    const records = request.comparison ? comparison.answered(ack.summaries) : comparison.begin();
+    if (records.length + comparison.periods.length > 0) this.#send(from, { digests, comparison }, records);
     else this.#end(from, digests);
   }
 
-  #beginRound(peer: NodeId, { since }: MessageOf<'reaped-ack'>): ReapedRound {
+  #beginComparison(peer: NodeId, { since }: MessageOf<'reaped-ack'>): ReapedComparison {
     const { limits, now, random } = this.#env;
     if (!this.#metAt.has(peer)) this.#metAt.set(peer, now);
     let records = this.#replica.reaped.oldestFirst;
-    if (records.length > SMALL_SET && this.#maySpare(peer)) {
+    if (records.length > SMALL_SET && this.#mayExempt(peer)) {
       records = records.filter(([, at]) => since !== undefined && at >= since);
-      this.#spared.add(peer);
+      this.#exempt.add(peer);
     }
-    return new ReapedRound(records, Math.ceil(limits.reapedMax / REAPED_SHARDS), random);
+    return new ReapedComparison(records, Math.ceil(limits.reapedMax / REAPED_SHARDS), random);
   }
 
   #end(peer: NodeId, digests: readonly string[]): void {
     const { now, times } = this.#env;
     const last = this.#pauses.get(peer);
-    const rounds = last && now - last.until < times.alive ? last.rounds + 1 : 0;
+    const comparisons = last && now - last.until < times.alive ? last.comparisons + 1 : 0;
     this.#told.set(peer, digests);
-    this.#pauses.set(peer, { rounds, until: now + backoff({ least: FIRST_PAUSE, most: times.alive }, rounds) });
+    this.#pauses.set(peer, {
+      comparisons,
+      until: now + backoff({ least: FIRST_PAUSE, most: times.alive }, comparisons),
+    });
   }
 }

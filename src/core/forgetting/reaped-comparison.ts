@@ -13,7 +13,7 @@ import type { Random } from '../step/random.ts';
 const FEW_RECORDS = 24;
 const FAN_OUT = 16;
 
-export class ReapedRound {
+export class ReapedComparison {
   /** The records of each period that may differ, the oldest first. */
   #open: readonly Seen[];
   readonly #most: number;
@@ -31,7 +31,7 @@ export class ReapedRound {
     return this.#open.every(({ length }) => length <= FEW_RECORDS) ? this.answered([]) : [];
   }
 
-  /** The periods to ask about next. None if the round is over. */
+  /** The periods to ask about next. None if the comparison is over. */
   get periods(): Period[] {
     return this.#open.slice(0, PERIODS_MAX).map((records) => {
       const [first = '', from = 0] = records.at(0) ?? [];

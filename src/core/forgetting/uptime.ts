@@ -28,10 +28,10 @@ const AGREEMENT_MS = 600_000;
 export class Uptime {
   /** Node time at which this visit began: the opening, or the end of the last stall. */
   #visitAt = 0;
-  /** Node time at which the room's time was 0, or would have been. */
-  #bornAt = 0;
-  /** `#bornAt` for the room's time of each linked peer, by its last `status`. */
-  readonly #peersBornAt = new Map<NodeId, number>();
+  /** This node's time minus the room's time. */
+  #clockOffset = 0;
+  /** For each linked peer: this node's time minus the room's time that the peer has last reported. */
+  readonly #peerClockOffsets = new Map<NodeId, number>();
   /** Wall time at which the room's time was 0, by a clock that another device has confirmed. Infinity if none ever has. */
   #bornOnWall = Number.POSITIVE_INFINITY;
   /** `#wallOffset`, if the first other device of this run has confirmed it. Infinity if its clock differed. */
@@ -55,7 +55,7 @@ export class Uptime {
   away = 0;
 
   opened(now: number, alive: Alive | undefined): void {
-    this.#bornAt = now - (alive?.uptime ?? 0);
+    this.#clockOffset = now - (alive?.uptime ?? 0);
     this.#visitAt = now;
     this.#isNew = alive === undefined;
     this.#heardAt = alive?.at;
@@ -92,7 +92,7 @@ export class Uptime {
    * The confirmed wall time minus the room's time. It grows by each period that the room's time has not counted. Infinity without a confirmed clock.
    */
   get #confirmedBirth(): number {
-    return (this.#confirmedOffset ?? Number.POSITIVE_INFINITY) + this.#bornAt;
+    return (this.#confirmedOffset ?? Number.POSITIVE_INFINITY) + this.#clockOffset;
   }
 
   /**
@@ -118,7 +118,7 @@ export class Uptime {
 
   /** The node has stood still for this many ms. */
   stalled(ms: number): void {
-    this.#bornAt += ms;
+    this.#clockOffset += ms;
     this.#bornOnWall += ms;
     this.#stalled += ms;
     this.#missed += ms;
@@ -132,7 +132,7 @@ export class Uptime {
   learnt(uptime: number, now: number, least: number): number | undefined {
     const ms = Math.min(uptime - this.at(now), limits.timeMax);
     if (ms <= least) return undefined;
-    this.#bornAt -= ms;
+    this.#clockOffset -= ms;
     if (ms >= BREAK_MS) this.#hasHeardOfLag = false;
     const unexplained = Math.max(0, ms - this.#missed);
     this.#missed = Math.max(0, this.#missed - ms);
@@ -141,7 +141,7 @@ export class Uptime {
 
   /** A linked peer has said how long the room has run. */
   said(peer: NodeId, uptime: number, now: number): void {
-    this.#peersBornAt.set(peer, now - uptime);
+    this.#peerClockOffsets.set(peer, now - uptime);
   }
 
   /** Whether the room's time may be behind: this node was away for `BREAK_MS` or more, and neither a peer nor the wall clock has made up for that. */
@@ -158,12 +158,12 @@ export class Uptime {
   }
 
   peerDown(peer: NodeId): void {
-    this.#peersBornAt.delete(peer);
+    this.#peerClockOffsets.delete(peer);
   }
 
   /** By how many ms the peer's time of the room is behind this node's, as far as it has said. */
   lagOf(peer: NodeId): number {
-    return (this.#peersBornAt.get(peer) ?? this.#bornAt) - this.#bornAt;
+    return (this.#peerClockOffsets.get(peer) ?? this.#clockOffset) - this.#clockOffset;
   }
 
   /** Records that the node is running, and is not cut off from the other members. */
@@ -205,7 +205,7 @@ export class Uptime {
 
   /** Milliseconds that the room has run at this time. */
   at(now: number): number {
-    return now - this.#bornAt;
+    return now - this.#clockOffset;
   }
 
   /** An upper bound of the room's time, so that a write with this date is not forgotten too soon. It adds at most `most` ms of missed time. */

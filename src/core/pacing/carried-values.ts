@@ -19,7 +19,7 @@ const LEAST_BYTES = 512;
 interface Passage {
   readonly convoy: Pick<Convoy, 'arrivedAt'>;
   /** Whether the peer has asked for the value since it crossed the link, and got only its name. */
-  isSpared: boolean;
+  isOmitted: boolean;
 }
 
 const nameOf = (key: string, { dot }: VersionMetadata): string => `${dotName(dot)} ${key}`;
@@ -39,7 +39,7 @@ export class CarriedValues {
       for (const version of live) {
         if (version.size < LEAST_BYTES || version.value === undefined) continue;
         const passages = this.#passages.get(peer) ?? new Map<string, Passage>();
-        this.#passages.set(peer, passages.set(nameOf(key, version), { convoy, isSpared: false }));
+        this.#passages.set(peer, passages.set(nameOf(key, version), { convoy, isOmitted: false }));
       }
     }
   }
@@ -59,8 +59,8 @@ export class CarriedValues {
    */
   omit(peer: NodeId, key: string, version: VersionMetadata): boolean {
     const passage = this.#passageOf(peer, key, version);
-    if (passage === undefined || passage.isSpared || !this.#isDirectPeer(peer)) return false;
-    passage.isSpared = !this.isUnderWay(peer, key, version);
+    if (passage === undefined || passage.isOmitted || !this.#isDirectPeer(peer)) return false;
+    passage.isOmitted = !this.isUnderWay(peer, key, version);
     return true;
   }
 

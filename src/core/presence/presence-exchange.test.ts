@@ -27,7 +27,7 @@ test.each([
     send.mockClear();
     env.now += 30_000;
     exchange.keeperWoke('keeper');
-    exchange.round();
+    exchange.flush();
     expect(send).toHaveBeenCalledTimes(count);
     if (confirms) confirm();
   }

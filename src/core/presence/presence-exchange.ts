@@ -9,7 +9,7 @@
  *
  * The invariants: a node shows only states that a usable peer publishes now, so no state needs a tombstone or an expiry.
  * A node *publishes* its own state, and those that it passes on.
- * All messages leave in rounds, whose pauses bound the traffic ([PRES-5]). Without an open presence, a room sends nothing.
+ * All messages leave together, in *flushes*, whose pauses bound the traffic ([PRES-5]). Without an open presence, a room sends nothing.
  * Scenarios: sim/scenarios/presence.test.ts.
  */
 
@@ -25,7 +25,7 @@ import { Subscription } from './subscription.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'reach' | 'crowd' | 'rest' | 'group'>;
 
-/** The pause after a round is the longest of these three. */
+/** The pause after a flush is the longest of these three. */
 const PACE = {
   leastMs: 50,
   msPerMessage: 5,
@@ -66,7 +66,7 @@ export class PresenceExchange {
   register(on: Handlers): void {
     on.inputs.handle('presence', ({ own }) => this.setOwn(own));
     on.messages.handle('presence', (message, from) => this.receive(from, message));
-    on.timers.handle('presence', () => this.round());
+    on.timers.handle('presence', () => this.flush());
   }
 
   /** The client has opened presence or set its state; undefined if it has closed presence. */
@@ -118,7 +118,7 @@ export class PresenceExchange {
   }
 
   /** Sends each peer at most one message, with all that is due to it. */
-  round(): void {
+  flush(): void {
     const { now, out, group } = this.#env;
     this.#isScheduled = false;
     const peers = this.#env.reach.linked().filter((peer) => this.#detector.usable(peer));

@@ -14,8 +14,8 @@ import type { Timers } from './timers.ts';
 const peerPurposes = [
   'put',
   'get',
-  'put-page',
-  'get-page',
+  'multi-put',
+  'multi-get',
   'load',
   'inspect',
   'search',

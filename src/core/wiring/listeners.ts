@@ -175,7 +175,7 @@ const ofDisk = (parts: Subsystems, work: Work): Listeners => ({
     parts.forgetting,
     parts.membership,
     parts.answers,
-    parts.pageAnswers,
+    parts.multiAnswers,
     parts.inheritance,
     parts.rest,
     (write, complete) => parts.replica.ended(write, complete, parts.env.now),

@@ -5,9 +5,9 @@
 
 import { Bulk } from '../batching/bulk.ts';
 import { BusyTime } from '../batching/busy-time.ts';
-import { PageAnswers } from '../batching/multi-answers.ts';
-import { GetPages } from '../batching/multi-get.ts';
-import { PutPages } from '../batching/multi-put.ts';
+import { MultiAnswers } from '../batching/multi-answers.ts';
+import { MultiGets } from '../batching/multi-get.ts';
+import { MultiPuts } from '../batching/multi-put.ts';
 import { PullAnswers } from '../batching/pull-answers.ts';
 import { Pulls } from '../batching/pulls.ts';
 import { Absences } from '../devices/absence/absences.ts';
@@ -136,9 +136,9 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
   });
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
 
-  const putPages = new PutPages(env, puts);
-  const getPages = new GetPages(env, gets, writer, replica);
-  const bulk = new Bulk(env.limits, { pages: putPages, singles: puts }, { pages: getPages, singles: gets });
+  const multiPuts = new MultiPuts(env, puts);
+  const multiGets = new MultiGets(env, gets, writer, replica);
+  const bulk = new Bulk(env.limits, { multi: multiPuts, singles: puts }, { multi: multiGets, singles: gets });
   const heldPuts: HeldPuts = new HeldPuts({
     env,
     replica,
@@ -198,7 +198,7 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
     unsynced,
     busy,
     isWritingHeld: (key) => heldPuts.isWriting(key),
-    isWriting: (key) => heldPuts.isWriting(key) || puts.isWriting(key) || putPages.isWriting(key),
+    isWriting: (key) => heldPuts.isWriting(key) || puts.isWriting(key) || multiPuts.isWriting(key),
     refill: (owner, key, known) => refills.add(owner, key, known),
     isRefilling: (owner, key) => outgoing.has(owner, key, 'repair'),
     refusing,
@@ -257,9 +257,9 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
     beats: new Beats({ env, rest: peers.rest, membership, watches }),
     busy,
     bulk,
-    putPages,
-    getPages,
-    pageAnswers: new PageAnswers(env, replica, answers, entrance),
+    multiPuts,
+    multiGets,
+    multiAnswers: new MultiAnswers(env, replica, answers, entrance),
     pulls,
     pullAnswers: new PullAnswers(env, replica, values),
     // Presence and monitoring

@@ -12,7 +12,7 @@ import type { Needs } from '../../capabilities/needs.ts';
 import { keeperZone } from '../../dynamo/ring/kept.ts';
 import { BREAK_MS, type Uptime } from '../../forgetting/uptime.ts';
 import type { NodeId } from '../../ids.ts';
-import { spareMembers } from '../../routes/crowd/crowd.ts';
+import { alternateMembers } from '../../routes/crowd/crowd.ts';
 import type { Absence, Alive } from '../../storage.ts';
 
 const DAY_MS = 86_400_000;
@@ -111,9 +111,9 @@ export class Attendance {
   #findGone(): Map<NodeId, number> {
     const { ring, times } = this.#env;
     const absent = [...this.#absences.values()].filter(({ missed }) => missed > 0).sort((a, b) => a.missed - b.missed);
-    // Of the absent one-timers and nodes that are out, only the N + `spareMembers` most recent get the full wait. The surplus is removed sooner.
+    // Of the absent one-timers and nodes that are out, only the N + `alternateMembers` most recent get the full wait. The surplus is removed sooner.
     const oneTimers = absent.filter(({ node }) => this.#isOneTimer(node) || ring.out.has(node));
-    const surplus = new Set(oneTimers.slice(ring.n + spareMembers));
+    const surplus = new Set(oneTimers.slice(ring.n + alternateMembers));
     // A room has one keeper at a time. If one is reachable, an absent one is left over from before the server lost its data.
     const keepers = [...ring.members].flatMap(([node, { zone }]) => (zone === keeperZone ? [node] : []));
     const hasKeeper = keepers.some((node) => this.#env.reach.isUsable(node));

@@ -19,11 +19,11 @@
 import { backoff } from '../../basics/backoff.ts';
 import type { Needs } from '../../capabilities/needs.ts';
 import type { Opening } from '../../dynamo/capabilities/events.ts';
-import type { DynamoParts } from '../../dynamo/parts.ts';
 import type { Membership } from '../../dynamo/membership/membership.ts';
+import type { DynamoParts } from '../../dynamo/parts.ts';
 import { type Fact, hasRoomFor } from '../../dynamo/ring/history.ts';
 import type { GatewayLoad, VisitorStatus } from '../../message.ts';
-import { type Crowd, sizeOf, spareMembers } from '../../routes/crowd/crowd.ts';
+import { alternateMembers, type Crowd, sizeOf } from '../../routes/crowd/crowd.ts';
 import type { Handlers } from '../../step/handlers.ts';
 
 /** In a crowd, a visitor gets these reports from its gateways (crowd/gateways.ts). */
@@ -177,7 +177,7 @@ export class Lifecycle {
     }
     // The first link brings the whole ring, but the links to the other members open one by one. Without `patience`, the node would take those members
     // for absent, and join needlessly. Only a new node in a ring that is really small need not wait.
-    const areFew = this.#membership.ring.members.size < this.#membership.ring.n + spareMembers;
+    const areFew = this.#membership.ring.members.size < this.#membership.ring.n + alternateMembers;
     const patience = this.#isNew && areFew ? 0 : meetIntervals * times.gossip;
     if (this.#shouldJoin(patience)) {
       const facts = this.#joinFacts();
@@ -239,7 +239,7 @@ export class Lifecycle {
     // A node that pauses after it was out joins only to bring the members up to N.
     const isPausing = this.#isPausing;
     return (
-      this.#isNeeded(patience, isPausing ? 0 : spareMembers) || (!isPausing && this.#hasStayed && this.#hasPlace())
+      this.#isNeeded(patience, isPausing ? 0 : alternateMembers) || (!isPausing && this.#hasStayed && this.#hasPlace())
     );
   }
 
@@ -300,8 +300,8 @@ export class Lifecycle {
     const { now, self, ring, times } = this.#env;
     if (!this.#isBounded) return false;
     // This node founded a ring only because it could not reach the crowd in time, and the crowd does not need it ([CROWD-13]).
-    const isSpare = ring.members.get(self)?.onProbation && ring.members.size > ring.n + spareMembers;
-    if (this.#isInCrowd && this.#hasFounded && isSpare && this.#crowd.usableVisitors().length === 0) return true;
+    const isSurplus = ring.members.get(self)?.onProbation && ring.members.size > ring.n + alternateMembers;
+    if (this.#isInCrowd && this.#hasFounded && isSurplus && this.#crowd.usableVisitors().length === 0) return true;
     const present = [...ring.members].filter(([node]) => this.#env.reach.isUsable(node));
     const ranked = present.sort(([, a], [, b]) => Number(!b.onProbation) - Number(!a.onProbation));
     if (ranked.findIndex(([node]) => node === self) < this.#crowd.membersMax) {
@@ -338,12 +338,12 @@ export class Lifecycle {
   }
 
   /**
-   * Whether this visitor is needed because fewer than N + `spare` members are within reach. Visitors with smaller ids
+   * Whether this visitor is needed because fewer than N + `alternate` members are within reach. Visitors with smaller ids
    * take the free places first. This one steps in if they have not done so in their turn ([MEM-25]).
    */
-  #isNeeded(patience: number, spare: number): boolean {
+  #isNeeded(patience: number, alternate: number): boolean {
     const { now, ring } = this.#env;
-    const places = ring.n + spare - this.#present;
+    const places = ring.n + alternate - this.#present;
     if (places <= 0 || !this.#isOfUse) {
       this.#fewSince = undefined;
       return false;
@@ -360,7 +360,7 @@ export class Lifecycle {
     const { ring } = this.#env;
     const { hasReturned } = this.#env.clocks;
     const meetsTab = this.#env.reach.linked().some((peer) => !this.#env.placement.isKept(peer));
-    return meetsTab || ring.members.size < (hasReturned ? 2 * (ring.n + spareMembers) : ring.n);
+    return meetsTab || ring.members.size < (hasReturned ? 2 * (ring.n + alternateMembers) : ring.n);
   }
 
   /** How many ms a node that is out waits before it joins again: none the first time, then twice as long each time. */

@@ -24,7 +24,7 @@ import type { Fact } from '../../dynamo/ring/history.ts';
 import { keptNodesOf } from '../../dynamo/ring/kept.ts';
 import type { NodeId } from '../../ids.ts';
 import type { MessageOf } from '../../message.ts';
-import { spareMembers } from '../../routes/crowd/crowd.ts';
+import { alternateMembers } from '../../routes/crowd/crowd.ts';
 import type { Handlers } from '../../step/handlers.ts';
 import type { Attendance } from './attendance.ts';
 
@@ -172,7 +172,7 @@ export class OutVoting {
   }
 
   /**
-   * Whether the room is *quiet*: it has regulars, and fewer than N + `spareMembers` of its member tabs are reachable. Never while a node is leaving,
+   * Whether the room is *quiet*: it has regulars, and fewer than N + `alternateMembers` of its member tabs are reachable. Never while a node is leaving,
    * since that node cannot wait for absent members to take over its data.
    */
   get #isQuiet(): boolean {
@@ -181,7 +181,7 @@ export class OutVoting {
     if (regulars.size === 0 || env.leaves || env.reach.linked().some((node) => env.reach.isLeaving(node))) return false;
     return (
       [...members.keys()].filter((node) => env.reach.isUsable(node) && !env.placement.isKept(node)).length <
-      n + spareMembers
+      n + alternateMembers
     );
   }
 

@@ -30,7 +30,7 @@ interface OpenSearch {
   readonly answers: Answers;
   readonly waiting: Set<NodeId>;
   /** The tabs that are asked only if the hub cannot supply the key. */
-  readonly spares: NodeId[];
+  readonly alternates: NodeId[];
   isLoading: boolean;
 }
 
@@ -55,11 +55,11 @@ export class Searches implements CallOwner {
     const { env } = this.#parts;
     const { key, search, session } = request;
     const peers = search === 'here' ? [] : env.reach.reached().filter((node) => env.reach.isUsable(node));
-    const isSpare = (node: NodeId): boolean => search === 'nearest' && env.group.isBehindHub(node);
-    const spares = peers.filter(isSpare);
-    const waiting = new Set([env.self, ...peers.filter((node) => !isSpare(node))]);
+    const isAlternate = (node: NodeId): boolean => search === 'nearest' && env.group.isBehindHub(node);
+    const alternates = peers.filter(isAlternate);
+    const waiting = new Set([env.self, ...peers.filter((node) => !isAlternate(node))]);
     const id = env.calls.begin('search', ...waiting);
-    this.#searches.set(id, { client, request, answers: new Answers(session), waiting, spares, isLoading: false });
+    this.#searches.set(id, { client, request, answers: new Answers(session), waiting, alternates, isLoading: false });
     for (const node of waiting) env.out.send(node, { type: 'fetch', id, key, brief: true });
     env.timers.at(env.now + env.times.requestTimeout, { kind: 'end', of: 'search', id });
   }
@@ -94,18 +94,19 @@ export class Searches implements CallOwner {
       answers.shown.live.length > 0 &&
       ![...waiting].some((node) => env.placement.isKept(node));
     if (search.isLoading || (waiting.size > 0 && !isFound)) return;
-    if (!isFound && this.#askSpares(id, search)) return;
+    if (!isFound && this.#askAlternates(id, search)) return;
     search.isLoading = true;
     loads.complete(request.key, answers, () => {
       search.isLoading = false;
-      if (answers.missing.length === 0 || (waiting.size === 0 && !this.#askSpares(id, search))) this.#reply(id, search);
+      if (answers.missing.length === 0 || (waiting.size === 0 && !this.#askAlternates(id, search)))
+        this.#reply(id, search);
     });
   }
 
   /** Asks the tabs behind the hub. Returns false if none is left to ask. */
-  #askSpares(id: number, { request, waiting, spares }: OpenSearch): boolean {
+  #askAlternates(id: number, { request, waiting, alternates }: OpenSearch): boolean {
     const { calls, out, reach, timers, now, times } = this.#parts.env;
-    const nodes = spares.splice(0).filter((node) => reach.isUsable(node));
+    const nodes = alternates.splice(0).filter((node) => reach.isUsable(node));
     if (nodes.length === 0) return false;
     for (const node of nodes) {
       waiting.add(node);

@@ -30,16 +30,16 @@ import type { Unsynced } from './unsynced.ts';
 const GRACE_MS = 100;
 /** In ms. Each unsynced key adds 1 ms to the grace, up to this. Otherwise busy tabs would send more frames about their puts than for them. */
 const LONGEST_GRACE_MS = 1000;
-/** In ms, between two rounds over all keys while a witness lacks some. Each key adds `perKey`. */
+/** In ms, between two sweeps over all keys while a witness lacks some. Each key adds `perKey`. */
 const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
 /** With more unsynced keys than this, a new witness is asked before any is sent, since it may have them already. */
 const FEW_KEYS = 256;
 /** If a question names at most this many keys, the witness requests them even while a bulk transfer would bring them. */
 const FEW_EDITS = 32;
-/** A round also asks about up to this many long values that are still being sent. A faster device may have brought them to the witness. */
+/** A sweep also asks about up to this many long values that are still being sent. A faster device may have brought them to the witness. */
 const KEYS_UNDER_WAY = 16;
-/** The owners of a key have this many rounds to come within reach. After that, a fallback node gets the key. */
-const ROUNDS_FOR_OWNERS = 4;
+/** The owners of a key have this many sweeps to come within reach. After that, a fallback node gets the key. */
+const SWEEPS_FOR_OWNERS = 4;
 
 interface Parts {
   readonly env: Needs<'out' | 'timers' | 'placement' | 'reach' | 'crowd' | 'storing' | 'rest'>;
@@ -63,14 +63,14 @@ interface Parts {
   comesInPages(key: string): boolean;
 }
 
-/** The questions to one peer. A *round* asks about all unsynced keys, in *pages* (messages of keys), of which one is under way at a time. */
+/** The questions to one peer. A *sweep* asks about all unsynced keys, in *pages* (messages of keys), of which one is under way at a time. */
 interface Asking {
   readonly queue: Set<string>;
   /** When the page under way is given up; 0 if there is none. */
   until: number;
-  /** When all keys are queued again, and how many rounds in a row have confirmed none. */
-  roundAt: number;
-  rounds: number;
+  /** When all keys are queued again, and how many sweeps in a row have confirmed none. */
+  sweepAt: number;
+  sweeps: number;
   /** The page under way. */
   page: readonly SeenKey[];
 }
@@ -132,9 +132,9 @@ export class Confirmations {
    * If all owners on other devices stay away, as those of lost phones do, sends the key to a stand-in: the first witness within reach further down
    * the preference list. That node keeps a copy until the owners have it ([XFER-1]).
    */
-  #sendToStandIn(witness: NodeId, { page, rounds }: Asking): void {
+  #sendToStandIn(witness: NodeId, { page, sweeps }: Asking): void {
     const { env, devices, unsynced, uploads, refill, isRefilling, refusing, isWriting } = this.#parts;
-    if (devices.by !== 'devices' || rounds < ROUNDS_FOR_OWNERS || refusing.isPaused(witness)) return;
+    if (devices.by !== 'devices' || sweeps < SWEEPS_FOR_OWNERS || refusing.isPaused(witness)) return;
     const isAtHand = (node: NodeId): boolean => env.reach.isUsable(node) && devices.isWitness(node);
     for (const { key } of page) {
       if (!unsynced.keys.has(key) || uploads.covers(key) || isWriting(key) || isRefilling(witness, key)) continue;
@@ -193,7 +193,7 @@ export class Confirmations {
       const isTab = devices.isHere(peer);
       for (let at = 0; isTab && at < confirmed.length; at += env.limits.pageKeys)
         this.#answer(peer, confirmed.slice(at, at + env.limits.pageKeys));
-      const asking = this.#peers.get(peer) ?? { queue: new Set<string>(), page: [], until: 0, roundAt: 0, rounds: 0 };
+      const asking = this.#peers.get(peer) ?? { queue: new Set<string>(), page: [], until: 0, sweepAt: 0, sweeps: 0 };
       this.#peers.set(peer, asking);
       for (const key of grown) this.#tellOf(key, peer, asking);
       this.#ask(peer, asking);
@@ -220,23 +220,23 @@ export class Confirmations {
     const { env, devices, unsynced, refusing } = this.#parts;
     if (!devices.isHere(peer) && refusing.isPaused(peer)) return;
     if (asking.until > 0 && env.now >= asking.until) this.#giveUpPage(asking);
-    if (asking.until === 0 && env.now >= asking.roundAt) this.#beginRound(peer, asking);
+    if (asking.until === 0 && env.now >= asking.sweepAt) this.#beginSweep(peer, asking);
     if (asking.until === 0) this.#sendPage(peer, asking);
-    if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, asking.until || asking.roundAt);
+    if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, asking.until || asking.sweepAt);
   }
 
-  /** A page has had no answer, so its keys are queued again. The peer may be overloaded, and a round over all keys would make that worse. */
+  /** A page has had no answer, so its keys are queued again. The peer may be overloaded, and a sweep over all keys would make that worse. */
   #giveUpPage(asking: Asking): void {
     for (const { key } of asking.page) asking.queue.add(key);
     asking.until = 0;
   }
 
-  /** Queues all unsynced keys for the peer. A tab of this device gets only one round, since it reports later confirmations unasked. */
-  #beginRound(peer: NodeId, asking: Asking): void {
+  /** Queues all unsynced keys for the peer. A tab of this device gets only one sweep, since it reports later confirmations unasked. */
+  #beginSweep(peer: NodeId, asking: Asking): void {
     const { env, devices, replica, unsynced, isRefilling } = this.#parts;
     const { keys } = unsynced;
-    const pauseMs = backoff(PAUSE, asking.rounds++) + keys.size * PAUSE.perKey;
-    asking.roundAt = devices.isHere(peer) ? Number.POSITIVE_INFINITY : env.now + pauseMs;
+    const pauseMs = backoff(PAUSE, asking.sweeps++) + keys.size * PAUSE.perKey;
+    asking.sweepAt = devices.isHere(peer) ? Number.POSITIVE_INFINITY : env.now + pauseMs;
     let underWay = 0;
     for (const key of keys.keys()) {
       if (unsynced.files.isAt(peer, key) || this.#isRoutine(peer, key)) continue;
@@ -310,7 +310,7 @@ export class Confirmations {
     return states.filter((state) => {
       // Another device may have brought this node's own write, which counts as unsynced only from its receipt on.
       if (mayVouch && !unsynced.keys.has(state.key) && this.#isStored(state) && !isWriting(state.key)) return true;
-      // The other tab tells no further tab of a key that it has only copied. So if this node counts the key itself, it must go on telling them.
+      // Tabs do not announce keys that they have only copied, so this node must go on announcing its own.
       const isOwnToName = areCopies && (unsynced.keys.has(state.key) || isWriting(state.key));
       const added = unsynced.add(state.key, state.seen, areCopies);
       added.isShared = true;
@@ -368,7 +368,7 @@ export class Confirmations {
     if (!devices.isHere(from)) this.#sendFiles(from, asking);
     this.#sendToStandIn(from, asking);
     asking.page = [];
-    if (states.length > 0) asking.rounds = 0;
+    if (states.length > 0) asking.sweeps = 0;
     this.#ask(from, asking);
   }
 }

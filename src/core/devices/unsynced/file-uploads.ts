@@ -1,7 +1,7 @@
 /**
  * Uploads the files that only this device has to *witnesses*, the nodes of other devices or the keeper ([BLOB-17]). A file's chunks have no
  * owners in the ring, so ordinary replication does not carry them. Each kept node gets all of a file's keys. Among tabs, the long chunks go to
- * only one witness, the file's *taker*, which spares this device's uplink. The other members fetch them from any node that has them.
+ * only one witness, the file's *taker*, which saves this device's uplink. The other members fetch them from any node that has them.
  *
  * The invariant: a taker that fails holds no file up. Tests: sim/scenarios/meetings.test.ts, src/files/visits.test.ts.
  */

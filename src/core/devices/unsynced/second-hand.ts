@@ -115,7 +115,7 @@ export class SecondHand implements CallOwner {
     if (prefix === undefined) return false;
     const known = this.#doubts.get(prefix);
     const keys = (known?.keys ?? new Set<string>()).add(key);
-    // A slight doubt must not replace a real one for the same prefix, which would put off the questions about the earlier keys.
+    // A prefix stays marked as lacking at the keeper, even if a later key has probably arrived there. Otherwise the earlier keys would be asked about late.
     if (!isSlight || known?.isSlight !== false) this.#doubts.set(prefix, { keys, from, at: env.now, isSlight });
     return known === undefined;
   }

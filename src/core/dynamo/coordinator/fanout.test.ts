@@ -45,10 +45,10 @@ describe('the nodes that a request asks', () => {
   test('[MEM-3] a node that was suspected since the request began is not asked', () => {
     const suspected = new Set<string>();
     const of = new Fanout(preference, (node) => !suspected.has(node), allPrompt);
-    of.spare(1, ({ node }) => node.charCodeAt(0));
+    of.askFirst(1, ({ node }) => node.charCodeAt(0));
     suspected.add('b').add('d');
     expect(of.addSubstitute('a')).toMatchObject({ node: 'e', hintFor: ['b'] });
-    expect(of.addSpares().map(({ node }) => node)).toEqual(['c']);
+    expect(of.addAlternates().map(({ node }) => node)).toEqual(['c']);
     expect(of.failed('c')?.node).toBe('f');
     expect(of.failed('f')).toBeUndefined();
   });

@@ -27,8 +27,8 @@ export class Fanout {
   readonly #verdicts: Verdicts;
   readonly #isUsable: (node: NodeId) => boolean;
   readonly #preference: Preference;
-  /** The *spares*: nodes among the first N that are asked only if the others do not suffice. */
-  #spares: Target[] = [];
+  /** The *alternates*: nodes among the first N that are asked only if the others do not suffice. */
+  #alternates: Target[] = [];
   #asked: Asked[] = [];
   #waitsForSilent = true;
 
@@ -51,12 +51,12 @@ export class Fanout {
     }
   }
 
-  /** The fallbacks that are within reach, not asked yet, and no spares. The silent ones come last. */
+  /** The fallbacks that are within reach, not asked yet, and no alternates. The silent ones come last. */
   #fallbacksLeft(): NodeId[] {
-    const isSpare = (node: NodeId): boolean => this.#spares.some((spare) => spare.node === node);
+    const isAlternate = (node: NodeId): boolean => this.#alternates.some((alternate) => alternate.node === node);
     const rank = (node: NodeId): number => Number(this.#verdicts.isSilent(node));
     return this.#preference.fallbacks
-      .filter((node) => !this.asks(node) && !isSpare(node) && this.#isUsable(node))
+      .filter((node) => !this.asks(node) && !isAlternate(node) && this.#isUsable(node))
       .sort((a, b) => rank(a) - rank(b));
   }
 
@@ -98,24 +98,24 @@ export class Fanout {
     return this.#waitsForSilent ? [] : this.waiting.filter(({ node }) => this.#isPassed(node));
   }
 
-  /** Asks only `count` of the N for now, in this order. The others become spares. */
-  spare(count: number, order: (target: Target) => number): void {
+  /** Asks only `count` of the N for now, in this order. The others become alternates. */
+  askFirst(count: number, order: (target: Target) => number): void {
     const those = this.#asked.filter(({ isFormer }) => !isFormer);
-    this.#spares = those.sort((a, b) => order(a) - order(b)).slice(count);
-    this.#asked = this.#asked.filter((asked) => !this.#spares.includes(asked));
+    this.#alternates = those.sort((a, b) => order(a) - order(b)).slice(count);
+    this.#asked = this.#asked.filter((asked) => !this.#alternates.includes(asked));
   }
 
-  /** Asks all spares, or nodes in their place. Returns the new targets. */
-  addSpares(): Target[] {
+  /** Asks all alternates, or nodes in their place. Returns the new targets. */
+  addAlternates(): Target[] {
     const added: Target[] = [];
-    for (let next = this.#nextSpare(); next; next = this.#nextSpare()) added.push(this.#ask(next));
+    for (let next = this.#nextAlternate(); next; next = this.#nextAlternate()) added.push(this.#ask(next));
     return added;
   }
 
-  /** The next spare, or a fallback node if that spare has become unusable. */
-  #nextSpare(): Target | undefined {
-    for (let spare = this.#spares.shift(); spare; spare = this.#spares.shift()) {
-      const next = this.#isUsable(spare.node) ? spare : this.#fallbackFor(spare);
+  /** The next alternate, or a fallback node if that alternate has become unusable. */
+  #nextAlternate(): Target | undefined {
+    for (let alternate = this.#alternates.shift(); alternate; alternate = this.#alternates.shift()) {
+      const next = this.#isUsable(alternate.node) ? alternate : this.#fallbackFor(alternate);
       if (next) return next;
     }
     return undefined;
@@ -146,7 +146,7 @@ export class Fanout {
   /** Adds a node regardless of the preference list. Returns undefined if it was asked already. */
   add(target: Target): Target | undefined {
     if (this.#askedOf(target.node)) return undefined;
-    this.#spares = this.#spares.filter(({ node }) => node !== target.node);
+    this.#alternates = this.#alternates.filter(({ node }) => node !== target.node);
     return this.#ask(target);
   }
 
@@ -174,7 +174,7 @@ export class Fanout {
     return asked;
   }
 
-  /** The node will not answer. Returns the spare or fallback node to ask in its place, if there is one. */
+  /** The node will not answer. Returns the alternate or fallback node to ask in its place, if there is one. */
   failed(node: NodeId): Target | undefined {
     const asked = this.#askedOf(node);
     if (asked?.state !== 'waiting') return undefined;
@@ -187,11 +187,11 @@ export class Fanout {
     for (const asked of this.#asked) if (asked.state === 'waiting') asked.state = 'failed';
   }
 
-  /** Adds and returns the spare or fallback node to ask beside this node, which may still answer. */
+  /** Adds and returns the alternate or fallback node to ask beside this node, which may still answer. */
   addSubstitute(node: NodeId): Target | undefined {
     const asked = this.#askedOf(node);
     if (asked === undefined || asked.isFormer || asked.state === 'answered' || asked.substitute) return undefined;
-    const substitute = this.#nextSpare() ?? this.#fallbackFor(asked);
+    const substitute = this.#nextAlternate() ?? this.#fallbackFor(asked);
     asked.substitute = substitute?.node;
     return substitute && this.#ask(substitute);
   }

@@ -100,9 +100,9 @@ export class Gets implements CallOwner {
     this.#budget.earn();
     const needed = Math.min(r || env.ring.r, env.reach.copies);
     const fanout = readersOf(env, key);
-    // Only R of the N nodes are asked at first. The others are kept as spares.
+    // Only R of the N nodes are asked at first. The others are kept as alternates.
     const kept = env.keptNodes.answersTo(key, r > 0);
-    fanout.spare(needed, (target) => this.#rank(target, kept));
+    fanout.askFirst(needed, (target) => this.#rank(target, kept));
     for (const node of kept.readers) fanout.add({ node, primary: true, hintFor: [] });
     const get: Get = {
       id: env.calls.begin('get'),
@@ -176,7 +176,7 @@ export class Gets implements CallOwner {
     if (isFallback && state.seen.length > 0) out.mark('fallback-read');
     if (target.primary && !answer.settled) {
       get.isUnsettled = true;
-      this.#askSpares(get);
+      this.#askAlternates(get);
     }
     // If the partition has moved twice, only the second owner may know that the first one still has data. So the get
     // also asks the old owners that each answer names (`holders`).
@@ -225,7 +225,7 @@ export class Gets implements CallOwner {
     if (get?.stage !== 'asking') return;
     const { now, out, silence } = this.#env;
     // The get will hear all other owners before it settles for a kept node's answer. It asks them early, whatever the budget.
-    if (get.kept.mayStandIn && get.fanout.waiting.every(({ node }) => silence.isLate(node))) this.#askSpares(get);
+    if (get.kept.mayStandIn && get.fanout.waiting.every(({ node }) => silence.isLate(node))) this.#askAlternates(get);
     for (const { node } of get.fanout.waiting) {
       if (silence.isSilent(node) || (get.kept.readers.includes(node) && get.needed <= get.counted)) continue;
       const waitedMs = now - (get.askedAt.get(node) ?? now);
@@ -263,7 +263,7 @@ export class Gets implements CallOwner {
     if (this.#replaceSilent(get)) return this.#settle(get);
     if (fanout.awaited.length > 0) return;
     // All nodes that were asked have answered, have failed or are silent, and that is not enough.
-    if (this.#askSpares(get) || (!coversSession && this.#askWholeList(get))) return this.#settle(get);
+    if (this.#askAlternates(get) || (!coversSession && this.#askWholeList(get))) return this.#settle(get);
     if (this.#awaitsSilent(get)) return;
     get.hasGivenUp = fanout.silent.length > 0 && !this.#isMadeUpFor(get);
     this.#conclude(get, this.#quorumAtEnd(get));
@@ -273,7 +273,7 @@ export class Gets implements CallOwner {
   #replaceSilent(get: Get): boolean {
     if (get.fanout.silent.length === 0) return false;
     // A fallback node would add nothing to the answer of a kept node. Another owner may.
-    if (get.kept.mayStandIn) return this.#askSpares(get);
+    if (get.kept.mayStandIn) return this.#askAlternates(get);
     const substitutes = get.fanout.silent.flatMap(({ node }) => get.fanout.addSubstitute(node) ?? []);
     for (const substitute of substitutes) this.#ask(get, substitute);
     return substitutes.length > 0;
@@ -315,10 +315,10 @@ export class Gets implements CallOwner {
   }
 
   /** Asks the rest of the first N nodes. Returns false if none is left. */
-  #askSpares(get: Get): boolean {
-    const spares = get.fanout.addSpares();
-    for (const spare of spares) this.#ask(get, spare);
-    return spares.length > 0;
+  #askAlternates(get: Get): boolean {
+    const alternates = get.fanout.addAlternates();
+    for (const alternate of alternates) this.#ask(get, alternate);
+    return alternates.length > 0;
   }
 
   /** Asks the old owners that a new owner has named. In a large room, a node that owns no partition has too few links to know them by itself. */
@@ -359,7 +359,7 @@ export class Gets implements CallOwner {
     const { answers, fanout } = get;
     const isTooLarge = sizeOf(answers.shown.live) > this.#env.limits.readBytes;
     if (answers.missing.length === 0 || isTooLarge) return this.#reply(get, quorum);
-    const expectsAnswers = fanout.waiting.length > 0 || this.#askSpares(get) || this.#askWholeList(get);
+    const expectsAnswers = fanout.waiting.length > 0 || this.#askAlternates(get) || this.#askWholeList(get);
     if (!expectsAnswers) return this.#reply(get, quorum);
     get.stage = 'asking';
     this.#endIn(get, this.#env.times.requestTimeout);

@@ -49,9 +49,9 @@ type Env = Needs<
   | 'routes'
 >;
 
-/** A put that was sent to all its owners in a page ([PAGE-2]). */
+/** A put that was sent to all its owners in a multi-put ([PAGE-2]). */
 export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isReplied' | 'isExplicit' | 'isPatient'> {
-  /** The key's preference list when the page was sent. */
+  /** The key's preference list when the multi-put was sent. */
   readonly preference: Preference;
   /** W. */
   readonly needed: number;
@@ -138,8 +138,8 @@ export class Puts implements CallOwner {
   }
 
   /**
-   * Goes on with a put whose page was split. It sends nothing, and sets no timer: the page passes on its answers and deadlines.
-   * `acks`: the nodes that have committed their share of the page, and whether strictly. Returns the id of the put.
+   * Goes on with a put whose multi-put was split. It sends nothing, and sets no timer: the multi-put passes on its answers and deadlines.
+   * `acks`: the nodes that have committed their share of the multi-put, and whether strictly. Returns the id of the put.
    */
   takeOver(
     { client, key, write, isReplied, isExplicit, isPatient, preference, needed }: SentPut,
@@ -175,7 +175,7 @@ export class Puts implements CallOwner {
     return id;
   }
 
-  /** An owner has stored nothing of a page, and wants this put in a message of its own. */
+  /** An owner has stored nothing of a multi-put, and wants this put in a message of its own. */
   resend(id: number, owner: NodeId): void {
     const put = this.#puts.get(id);
     if (put?.fanout.waiting.some(({ node }) => node === owner)) ship(this.#env, put, put.fanout.again(owner), true);

@@ -17,7 +17,7 @@ export type Spread = { readonly also: readonly NodeId[] } & Pick<MessageOf<'stor
 export interface Routes {
   /** The message as it leaves this node: to its receiver, or in an envelope to a third node. */
   route(send: Send): Send;
-  /** The fields to add to a `status` for this peer. */
+  /** The fields to add to a `status` for this peer: the reports of a gateway (`census`), of a visitor, and of a group's tab. */
   statusFor(peer: NodeId): Pick<MessageOf<'status'>, 'census' | 'visit' | 'group'>;
 
   readonly group: {

@@ -1,5 +1,5 @@
 /**
- * Spares gossip (P§4.8.1) from sending the whole membership history to a peer that is only a little behind ([MEM-2]). The log keeps the recent
+ * Keeps gossip (P§4.8.1) from sending the whole membership history to a peer that is only a little behind ([MEM-2]). The log keeps the recent
  * changes of the history, each under the digest that the history had before it. A peer that names such a digest gets only the events that it has
  * missed.
  *

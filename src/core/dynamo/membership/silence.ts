@@ -48,7 +48,7 @@ export class Silence {
   readonly #answeredAt = new Map<NodeId, number>();
   #slowest = { ms: 0, at: 0 };
   /** When all members were last pinged. */
-  #roundAt = Number.NEGATIVE_INFINITY;
+  #pingedAllAt = Number.NEGATIVE_INFINITY;
   /** When the next timer fires. */
   #timerAt = Number.POSITIVE_INFINITY;
 
@@ -150,7 +150,7 @@ export class Silence {
     const { now } = this.#env;
     if (now >= this.#timerAt) this.#timerAt = Number.POSITIVE_INFINITY;
     const undecided = this.#undecided();
-    if (undecided.some(([node, peer]) => now >= this.#roundDueAt(node, peer))) this.#pingMembers();
+    if (undecided.some(([node, peer]) => now >= this.#pingAllAt(node, peer))) this.#pingMembers();
     const silent = undecided.filter(([node, peer]) => now >= this.#silentAt(node, peer) && !this.#mayBeDelayed(node));
     for (const [, peer] of silent) peer.isSilent = true;
     const [finding] = silent.find(([, { isOwnFinding }]) => isOwnFinding) ?? [];
@@ -164,9 +164,9 @@ export class Silence {
     return [...this.#late].filter(([node, { isSilent }]) => !isSilent && !this.#env.placement.isKept(node));
   }
 
-  /** One round of pings serves all peers that were late by then. */
-  #roundDueAt(node: NodeId, { since }: LatePeer): number {
-    return since > this.#roundAt ? since + this.usualMs(node) : Number.POSITIVE_INFINITY;
+  /** One ping of all members serves all peers that were late by then. */
+  #pingAllAt(node: NodeId, { since }: LatePeer): number {
+    return since > this.#pingedAllAt ? since + this.usualMs(node) : Number.POSITIVE_INFINITY;
   }
 
   /**
@@ -192,11 +192,11 @@ export class Silence {
   /** Finds the other silent members now, so that a request does not try them one after the other. */
   #pingMembers(): void {
     const { now, ring, pacing } = this.#env;
-    this.#roundAt = now;
+    this.#pingedAllAt = now;
     for (const node of ring.members.keys()) if (!pacing.idle.isAsleep(node)) this.reported(node);
   }
 
-  /** An idle tab would notice the fault only after seconds. One name is enough, since each peer then makes its own round of pings. */
+  /** An idle tab would notice the fault only after seconds. One name is enough, since each peer then pings all members itself. */
   #tellPeers(target: NodeId): void {
     const { out, reach, routes } = this.#env;
     if (routes.group.isOn) return;
@@ -209,7 +209,7 @@ export class Silence {
     const { now, timers, times } = this.#env;
     const undecided = this.#undecided();
     if (undecided.length === 0) return;
-    const deadlines = undecided.flatMap(([node, peer]) => [this.#roundDueAt(node, peer), this.#silentAt(node, peer)]);
+    const deadlines = undecided.flatMap(([node, peer]) => [this.#pingAllAt(node, peer), this.#silentAt(node, peer)]);
     // A raised limit shrinks, and so brings these deadlines closer. A link may also stop being busy.
     const latest = now + (this.#limitMs > this.#leastLimitMs ? this.#leastLimitMs * OVERDUE : times.ping);
     const at = Math.min(latest, ...deadlines.filter((deadline) => deadline > now));
@@ -226,7 +226,7 @@ export class Silence {
 
   /** This node ran `ms` late. That time does not count as silence of its peers. */
   postpone(ms: number): void {
-    this.#roundAt += ms;
+    this.#pingedAllAt += ms;
     this.#timerAt += ms;
     for (const peer of this.#late.values()) {
       peer.since += ms;

@@ -28,7 +28,7 @@ export interface Preference {
 /** The lists of a ring that are known so far: a memo of pure functions. */
 interface Lists {
   readonly preferences: (Preference | undefined)[];
-  /** The members that wait for the second round of a walk: those on probation, unless all are. */
+  /** The members that wait for the second lap of a walk: those on probation, unless all are. */
   readonly late: ReadonlySet<NodeId>;
   /** The partitions of which each node is a primary, in order. */
   partitions: ReadonlyMap<NodeId, readonly Partition[]> | undefined;
@@ -127,10 +127,10 @@ export function movesBetween(before: Ring, after: Ring): Moves {
 const isSkip = (step: WalkStep | undefined, node: NodeId): boolean => step?.role === 'skipped' && step.node === node;
 
 /**
- * Calls `stop` for the owner of each partition, clockwise from `from`. If members are on probation, it goes round twice.
- * In the first round, each of them is reported once, with `isLate`. `isDone` ends a round, and gets the number of members that it leaves out.
+ * Calls `stop` for the owner of each partition, clockwise from `from`. If members are on probation, it makes two laps.
+ * In the first lap, each of them is reported once, with `isLate`. `isDone` ends a lap, and gets the number of members that it leaves out.
  */
-function goRound(
+function walkLaps(
   ring: Ring,
   from: Partition,
   isDone: (lateOnes: number) => boolean,
@@ -197,10 +197,10 @@ function walkClockwise(ring: Ring, partition: Partition, primariesOnly: boolean)
     steps.push({ node, role: 'skipped', reason });
   };
   const mayEndEarly = primariesOnly && keptNodesOf(ring).length === 0;
-  // With `primariesOnly`, the first round ends once it has met all members that are not on probation, since it could only skip the rest.
+  // With `primariesOnly`, the first lap ends once it has met all members that are not on probation, since it could only skip the rest.
   const isDone = (lateOnes = 0) =>
     stops.size + (primariesOnly ? lateOnes : 0) >= ring.members.size || (mayEndEarly && primaries >= wanted);
-  goRound(ring, partition, isDone, (node, isLate) => (isLate || stops.has(node) ? skip(node) : meet(node)));
+  walkLaps(ring, partition, isDone, (node, isLate) => (isLate || stops.has(node) ? skip(node) : meet(node)));
   // A member whose weight is too small for a partition of its own is the last resort.
   for (const node of ring.members.keys()) if (!isDone() && !stops.has(node)) meet(node);
   return steps;

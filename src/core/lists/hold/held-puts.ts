@@ -51,7 +51,7 @@ interface HeldPut {
 }
 
 /** Puts that travel as one, under the id of the last. `write`: the merge of theirs. */
-interface Group {
+interface MergedPuts {
   readonly earlier: readonly HeldPut[];
   readonly last: HeldPut;
   readonly write: KeyState<Version>;
@@ -62,8 +62,8 @@ interface OpenKey {
   /** By request id, the puts that are saved on this disk, but that admission control has not let through to the owners yet ([OVR-1]). */
   readonly waiting: Map<number, HeldPut>;
   /** The puts that wait for room in `WINDOW`, merged into one. */
-  gathered: Group | undefined;
-  readonly underWay: Map<number, Group>;
+  gathered: MergedPuts | undefined;
+  readonly underWay: Map<number, MergedPuts>;
 }
 
 function hasRoom({ underWay }: OpenKey): boolean {
@@ -179,29 +179,29 @@ export class HeldPuts implements PutSender {
   }
 
   #gather(open: OpenKey, put: HeldPut): void {
-    const group = open.gathered && this.#joined(open.gathered, put);
-    if (group === undefined) this.#send(open);
-    open.gathered = group ?? { earlier: [], last: put, write: put.write };
+    const merged = open.gathered && this.#joined(open.gathered, put);
+    if (merged === undefined) this.#send(open);
+    open.gathered = merged ?? { earlier: [], last: put, write: put.write };
   }
 
-  /** Undefined if the put cannot share the group's message or outcome. */
-  #joined(group: Group, put: HeldPut): Group | undefined {
-    const write = merge(group.write, put.write);
+  /** Undefined if the put cannot share their message or outcome. */
+  #joined(merged: MergedPuts, put: HeldPut): MergedPuts | undefined {
+    const write = merge(merged.write, put.write);
     const fits = write.live.length <= 1 || sizeOf(write.live) <= this.#parts.env.limits.frameBytes;
-    if (!fits || put.isRefused || put.request.w !== group.last.request.w) return undefined;
-    if (put.request.isPatient !== group.last.request.isPatient) return undefined;
-    return { earlier: [...group.earlier, group.last], last: put, write };
+    if (!fits || put.isRefused || put.request.w !== merged.last.request.w) return undefined;
+    if (put.request.isPatient !== merged.last.request.isPatient) return undefined;
+    return { earlier: [...merged.earlier, merged.last], last: put, write };
   }
 
   #send(open: OpenKey, pace: Pace = {}): void {
-    const group = open.gathered;
-    if (group === undefined) return;
-    const { client, request } = group.last;
+    const merged = open.gathered;
+    if (merged === undefined) return;
+    const { client, request } = merged.last;
     open.gathered = undefined;
-    open.underWay.set(client, group);
+    open.underWay.set(client, merged);
     this.#parts.receipts.redirect(client, this);
-    if (group.earlier.length > 0) this.#parts.env.out.mark('puts-gathered');
-    this.#sendToOwners(client, { ...request, write: group.write }, pace);
+    if (merged.earlier.length > 0) this.#parts.env.out.mark('puts-gathered');
+    this.#sendToOwners(client, { ...request, write: merged.write }, pace);
   }
 
   #sendToOwners(client: number, request: NamedPut, { mayWait, isBulk }: Pace): void {
@@ -216,10 +216,10 @@ export class HeldPuts implements PutSender {
   ended(client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>): void {
     const { receipts } = this.#parts;
     const open = this.#keys.get(key);
-    const group = open?.underWay.get(client);
-    if (open === undefined || group === undefined) return receipts.give(client, key, outcome, write);
+    const merged = open?.underWay.get(client);
+    if (open === undefined || merged === undefined) return receipts.give(client, key, outcome, write);
     open.underWay.delete(client);
-    for (const put of [...group.earlier, group.last])
+    for (const put of [...merged.earlier, merged.last])
       receipts.give(put.client, key, this.#outcomeOf(put, outcome), write && put.write);
     if (hasRoom(open)) this.#send(open);
     if (open.waiting.size + open.underWay.size === 0) this.#keys.delete(key);

@@ -20,7 +20,7 @@ const LEAST_RUN_KEYS = 4;
 const digestOf = (states: readonly (KeyState & { readonly key: string })[]): string =>
   digest(JSON.stringify(states.map((state) => [state.key, textOf(state)])));
 
-export class OwnRuns {
+export class RunDigests {
   readonly names: readonly ListedRun[];
   readonly #runs: readonly (readonly Listed[])[];
 

@@ -14,7 +14,7 @@ import type { NodeId } from '../../ids.ts';
 import type { Listed, MessageOf } from '../../message.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
 import type { Handlers } from '../../step/handlers.ts';
-import { OwnRuns } from './listed-runs.ts';
+import { RunDigests } from './listed-runs.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'reach' | 'inventory' | 'crowd' | 'holds'>;
 
@@ -29,7 +29,7 @@ interface Listing {
   readonly waiting: Set<NodeId>;
   readonly question: MessageOf<'list'>;
   /** The digests of this node's own keys, which the peers got with the question (see listed-runs.ts). Undefined until the peers are asked. */
-  runs: OwnRuns | undefined;
+  runs: RunDigests | undefined;
   readonly listed: Map<NodeId, MessageOf<'listed'>>;
   /** How far this node had read its disk when the deadline was set. */
   progress: number;
@@ -71,7 +71,7 @@ export class Listings implements CallOwner {
 
   #askPeers(listing: Listing, own: readonly Listed[]): void {
     const env = this.#env;
-    listing.runs = new OwnRuns(own, (key) => env.holds.prefixOf(key));
+    listing.runs = new RunDigests(own, (key) => env.holds.prefixOf(key));
     const { names } = listing.runs;
     const question = names.length > 0 ? { ...listing.question, runs: names } : listing.question;
     for (const node of listing.waiting) if (node !== env.self) env.out.send(node, question);

@@ -18,7 +18,7 @@ test('[PREFIX-4] a page names the version that has replaced one while its value 
   };
   const page = new Page({ state: () => state, read } as unknown as Feed, limits, {
     shortBytes: limits.answerBytes,
-    spares: () => false,
+    omits: () => false,
   });
   page.addShort('todo/a');
   const pages: (readonly KeyedState[])[] = [];

@@ -26,7 +26,7 @@ export interface Naming {
   /** If a key's new values have more bytes than this together, they are sent only when the receiver asks for them. */
   readonly shortBytes: number;
   /** Whether the receiver most likely has the value. */
-  spares(key: string, version: Told): boolean;
+  omits(key: string, version: Told): boolean;
 }
 
 const isIn = ({ live }: KeyState, version: Told): boolean => dotsInBoth([version], live).length > 0;
@@ -87,15 +87,15 @@ export class Page {
         // source has lost the value.
         const { seen, live } = found.length < toRead.length ? this.#feed.state(key) : state;
         states.push({ key, seen, live: live.map((version) => versionAt(found, version.dot) ?? metadataOf(version)) });
-        if (states.length === this.#entries.length) then(states.map(this.#withoutSpared));
+        if (states.length === this.#entries.length) then(states.map(this.#withoutOmitted));
       });
     }
   }
 
   /** Removes the values that the receiver most likely has. This runs after the read, since other messages may carry them meanwhile. */
-  readonly #withoutSpared = ({ key, seen, live }: KeyedState): KeyedState => ({
+  readonly #withoutOmitted = ({ key, seen, live }: KeyedState): KeyedState => ({
     key,
     seen,
-    live: live.map((version) => (version.value && this.#naming.spares(key, version) ? metadataOf(version) : version)),
+    live: live.map((version) => (version.value && this.#naming.omits(key, version) ? metadataOf(version) : version)),
   });
 }

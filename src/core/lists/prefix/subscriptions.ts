@@ -432,7 +432,7 @@ export class Subscriptions {
     const { carried } = this.#env.pacing;
     return {
       shortBytes: holds ? SHORT_BYTES : limits.answerBytes,
-      spares: (key, version) => holds && carried.has(node, key, version),
+      omits: (key, version) => holds && carried.has(node, key, version),
     };
   }
 
@@ -463,17 +463,17 @@ export class Subscriptions {
     if (mayWait && !this.#uplink.isFreeFor(node))
       return out.send(node, { type: 'prefix-fetched', id, seq, checksums: [], states: [], next: 0, busy: true });
     const freeUplink = mayWait ? this.#uplink.begin(node) : undefined;
-    let hasSpared = false;
-    const spares: Naming['spares'] = (key, version) => {
-      const isSpared = holds && carried.omit(node, key, version);
-      hasSpared ||= isSpared;
-      return isSpared;
+    let hasOmitted = false;
+    const omits: Naming['omits'] = (key, version) => {
+      const isOmitted = holds && carried.omit(node, key, version);
+      hasOmitted ||= isOmitted;
+      return isOmitted;
     };
-    const naming = { ...this.#namingFor(subscriber), ...(query.kind === 'keys' && { spares }) };
+    const naming = { ...this.#namingFor(subscriber), ...(query.kind === 'keys' && { omits }) };
     answerQuery({ feed, limits, replica: this.#replica, second, naming }, query, (answer) => {
       freeUplink?.();
       const message = { type: 'prefix-fetched', id, seq, ...answer } as const;
-      if (hasSpared) out.sendBehind(node, { ...message, spares: true });
+      if (hasOmitted) out.sendBehind(node, { ...message, spares: true });
       else out.send(node, message);
     });
   }

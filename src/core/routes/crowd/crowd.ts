@@ -17,7 +17,7 @@ import type { NodeId } from '../../ids.ts';
 import type { GatewayLoad, GatewayStatus, MessageOf, VisitorStatus } from '../../message.ts';
 
 /** The number of members that a ring wants beyond N: if one is absent, another takes its place. */
-export const spareMembers = 2;
+export const alternateMembers = 2;
 /** A crowd ends later than it begins, so that a room near the threshold does not flap. */
 const END = {
   /** The room must have shrunk to this part of `crowdAbove`. */
@@ -163,7 +163,7 @@ export class Crowd {
 
   /** The most members that a crowd keeps within reach of each other ([CROWD-6]). */
   get membersMax(): number {
-    return Math.max(this.#env.limits.membersMax, this.#env.ring.n + spareMembers);
+    return Math.max(this.#env.limits.membersMax, this.#env.ring.n + alternateMembers);
   }
 }
 

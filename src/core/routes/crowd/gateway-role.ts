@@ -12,7 +12,7 @@ import type { Detector } from '../../dynamo/membership/detector.ts';
 import type { Membership } from '../../dynamo/membership/membership.ts';
 import type { NodeId } from '../../ids.ts';
 import type { GatewayLoad, GatewayStatus, VisitorStatus } from '../../message.ts';
-import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
+import { alternateMembers, type Crowd, sizeOf } from './crowd.ts';
 
 type Env = Needs<'out' | 'random' | 'reach' | 'group'>;
 
@@ -22,7 +22,7 @@ const TOLD_AT_ONCE = 8;
 const TOLERANCE = 1.05;
 /** In gossip intervals. */
 const WAIT = {
-  /** Between two rounds of moving visitors. */
+  /** Between two moves of visitors. */
   move: 3,
   /** Between two calls to join, and between the turns of two members. */
   turn: 5,
@@ -247,7 +247,7 @@ export class GatewayRole {
     const { self, ring, limits } = this.#env;
     const { visitorReports, membersMax } = this.#crowd;
     const { visitors } = sizeOf(this.#loads);
-    const wanted = Math.min(membersMax, Math.max(ring.n + spareMembers, Math.ceil(visitors / limits.visitorsEach)));
+    const wanted = Math.min(membersMax, Math.max(ring.n + alternateMembers, Math.ceil(visitors / limits.visitorsEach)));
     // A hidden tab would be a slow member.
     const shown = this.#crowd.usableVisitors().filter((node) => !this.#membership.isHidden(node));
     const stayed = shown.filter((node) => visitorReports.get(node)?.joins === 'stayed');

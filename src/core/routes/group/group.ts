@@ -1,5 +1,5 @@
 /**
- * Spares each tab the links, pings and gossip with every other tab, if the room has a keeper. The tabs then form a *group*, and the keeper is
+ * Saves each tab the links, pings and gossip with every other tab, if the room has a keeper. The tabs then form a *group*, and the keeper is
  * its hub ([GROUP-1]). The hub lists the tabs that it reaches, and relays between them. For quorums, a listed tab is a peer like any other.
  * But its keys, presence and gossip (`status`) come from the hub. This file is a tab's view of its group.
  *
