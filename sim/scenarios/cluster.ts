@@ -40,8 +40,6 @@ export interface Setup extends Partial<Omit<NodeOptions, 'self' | 'seed' | 'weig
   readonly weights?: readonly number[];
   /** The share of the pairs of tabs that can never link. The first node can link with all. */
   readonly missingLinks?: number;
-  /** By default, the product's node with all extensions. */
-  readonly core?: CreateCore;
 }
 
 /** A message that left its sender's core, or reached its receiver's. Times are simulated ms. */
@@ -88,6 +86,9 @@ export interface PutOptions {
 const patience = 60_000;
 
 export class Cluster {
+  /** Makes the nodes of new clusters. `onBothCores` replaces it for a while. */
+  static core: CreateCore = (options) => new RingNode(options);
+
   readonly world: World;
   /** Messages that a driver was given to send, at once or after a write. */
   readonly sent: Sent[] = [];
@@ -107,7 +108,6 @@ export class Cluster {
       zones = 100,
       weights = [1],
       missingLinks = 0,
-      core = (of) => new RingNode(of),
       ...options
     }: Setup = {},
   ) {
@@ -133,7 +133,7 @@ export class Cluster {
         delay: 5,
         goodbye: 0,
       },
-      core,
+      Cluster.core,
     );
     this.world.observe({
       stepped: (host, input, ready) => {
@@ -170,6 +170,11 @@ export class Cluster {
     this.world.start(host);
     this.until(() => host.joined && this.agreed(), 'the ring to know the new node');
     return host;
+  }
+
+  /** Whether the host has noticed that it reaches no other node. */
+  isCutOff(host: Host): boolean {
+    return this.except(host).every((other) => this.status(host, other) !== 'up');
   }
 
   view(host: Host): CoreView {

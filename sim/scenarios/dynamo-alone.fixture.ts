@@ -1,10 +1,12 @@
 /** Lets the simulator run the Dynamo layer without any extension. */
+import { beforeEach, describe } from 'vitest';
 import { composeDynamo } from '../../src/core/dynamo/compose.ts';
 import { DynamoNode } from '../../src/core/dynamo/node.ts';
 import type { CoreView } from '../../src/core/view.ts';
 import type { Core, CreateCore } from '../world/host.ts';
+import { Cluster } from './cluster.ts';
 
-export const dynamoAlone: CreateCore = (options) => {
+const dynamoAlone: CreateCore = (options) => {
   const parts = composeDynamo(options);
   const node = new DynamoNode(parts);
   return {
@@ -26,3 +28,18 @@ export const dynamoAlone: CreateCore = (options) => {
     root: (partition) => node.root(partition),
   };
 };
+
+/** Runs the tests twice: on src/core/dynamo alone, and with all extensions. A test that needs an extension asks `isAlone`. */
+export function onBothCores(tests: (isAlone: boolean) => void): void {
+  describe('the Dynamo layer alone', () => {
+    beforeEach(() => {
+      const { core } = Cluster;
+      Cluster.core = dynamoAlone;
+      return () => {
+        Cluster.core = core;
+      };
+    });
+    tests(true);
+  });
+  describe('the whole core', () => tests(false));
+}

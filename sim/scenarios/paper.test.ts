@@ -8,7 +8,7 @@
  * in time. `settle` waits until each key is equal on its owners, and on no other node. Times are in ms.
  */
 
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { checkpoint } from '../../src/core/dynamo/ring/fold.ts';
 import type { Checkpoint } from '../../src/core/dynamo/ring/history.ts';
 import { covers } from '../../src/core/dynamo/version/seen.ts';
@@ -17,11 +17,7 @@ import type { NodeId } from '../../src/core/ids.ts';
 import type { Host } from '../world/host.ts';
 import { nodeName } from '../world/names.ts';
 import { Cluster, must, type Setup, valuesOf } from './cluster.ts';
-import { dynamoAlone } from './dynamo-alone.fixture.ts';
-
-let underTest: Setup = {};
-
-const clusterOf = (nodes: number, setup: Setup = {}): Cluster => new Cluster(nodes, { ...underTest, ...setup });
+import { onBothCores } from './dynamo-alone.fixture.ts';
 
 /**
  * The ring of Figure 2. Tabring cuts a ring into 2^k equal partitions, so one of the seven nodes has two.
@@ -32,7 +28,7 @@ const clusterOf = (nodes: number, setup: Setup = {}): Cluster => new Cluster(nod
  *   key                                             K
  */
 function figure2(setup: Setup = {}) {
-  const cluster = clusterOf(7, { partitions: 8, ...setup });
+  const cluster = new Cluster(7, { partitions: 8, ...setup });
   const [A, B, C, D, E, F, G] = cluster.hosts as [Host, Host, Host, Host, Host, Host, Host];
   cluster.until(() => A.disk.history.length === cluster.view(A).ring.history, 'all joins to be on disk');
   // Tabring would choose another order, so the nodes get the figure's table as a checkpoint of their history.
@@ -76,15 +72,7 @@ function split(cluster: Cluster, side: readonly Host[]): void {
 const manyKeys = Array.from({ length: 100 }, (_, at) => `key${at}`);
 const count = <T>(items: readonly T[], item: T): number => items.filter((each) => each === item).length;
 
-describe.each([
-  ['the Dynamo layer alone', { core: dynamoAlone }],
-  ['the whole core', {}],
-])('%s', (_, setup: Setup) => {
-  const isAlone = setup.core !== undefined;
-  beforeAll(() => {
-    underTest = setup;
-  });
-
+onBothCores((isAlone) => {
   describe('§4.1 System interface', () => {
     // get(key) returns one object or all conflicting ones, with one context. put(key, context, object) takes it back.
     test('[VER-2] [PUT-2] a put replaces the versions that its writer has seen, and no others', () => {
@@ -111,7 +99,7 @@ describe.each([
 
     // The MD5 of a key is its 128-bit identifier. In Tabring a key is text, and is hashed as UTF-8.
     test('[KEY-2] the position of a key is the MD5 of its bytes', () => {
-      const cluster = clusterOf(3);
+      const cluster = new Cluster(3);
       for (const host of cluster.hosts) {
         expect(host.core?.explain('K').position).toBe('a5f3c6a11b03839d46af9fb43c97c188');
         expect(host.core?.explain('schlüssel').position).toBe('2686b00b6f0a6edb9ac2478c78ce72ca');
@@ -132,7 +120,7 @@ describe.each([
 
     // Each node has many positions on the ring, its virtual nodes. In Tabring each partition is one.
     test('[RING-14] a node has virtual nodes all around the ring', () => {
-      const cluster = clusterOf(4, { partitions: 256 });
+      const cluster = new Cluster(4, { partitions: 256 });
       const { owners } = cluster.view(cluster.host(0)).ring;
       expect(cluster.hosts.map(({ id }) => count(owners, id))).toEqual([64, 64, 64, 64]);
       for (let from = 0; from < 256; from += 32) expect(new Set(owners.slice(from, from + 32)).size).toBe(4);
@@ -140,7 +128,7 @@ describe.each([
 
     // If a node is unavailable, its load is spread evenly over the remaining nodes.
     test('[RING-3] all other nodes share the writes of a node that is down', () => {
-      const cluster = clusterOf(7, { partitions: 256 });
+      const cluster = new Cluster(7, { partitions: 256 });
       const [writer, down] = [cluster.host(0), cluster.host(6)];
       cluster.crash(down);
       const standIns = manyKeys.flatMap((key) =>
@@ -153,7 +141,7 @@ describe.each([
 
     // A new node takes about the same load from each other node, and the rest of the ring is not affected.
     test('[RING-4] a new node takes an equal share from each node, and nothing else moves', () => {
-      const cluster = clusterOf(4, { partitions: 256 });
+      const cluster = new Cluster(4, { partitions: 256 });
       const before = cluster.view(cluster.host(0)).ring.owners;
       const added = cluster.join();
       const after = cluster.view(added).ring.owners;
@@ -165,7 +153,7 @@ describe.each([
 
     // The number of a node's virtual nodes follows its capacity, which Tabring calls its weight.
     test('[RING-14] a node has partitions in proportion to its weight', () => {
-      const cluster = clusterOf(4, { partitions: 256, weights: [1, 1, 2, 4] });
+      const cluster = new Cluster(4, { partitions: 256, weights: [1, 1, 2, 4] });
       const { owners } = cluster.view(cluster.host(0)).ring;
       expect(cluster.hosts.map(({ id }) => count(owners, id))).toEqual([32, 32, 64, 128]);
     });
@@ -204,7 +192,7 @@ describe.each([
   describe('§4.4 Data versioning', () => {
     /** Three nodes, and a context's clock as in Figure 3. Tabring's clock is an exact set: [Sx,2] has the writes 1 and 2. */
     function figure3() {
-      const cluster = clusterOf(3);
+      const cluster = new Cluster(3);
       const [Sx, Sy, Sz] = cluster.hosts as [Host, Host, Host];
       const counter = ({ seen }: KeyContext, host: Host): number =>
         [1, 2, 3].filter((write) => covers(seen, [cluster.view(host).self.actor, write])).length;
@@ -276,7 +264,7 @@ describe.each([
     // A clock drops its oldest entry above a threshold, say 10, so an ancestor may later pass for a sibling. Tabring's
     // threshold is 50 by default, and an extension keeps a fingerprint of each dropped writer, so the ancestor does not return.
     test('[VER-5] a truncated clock lets an old version return, unless its fingerprint is kept', () => {
-      const cluster = clusterOf(2, { limits: { writersMax: 10 } });
+      const cluster = new Cluster(2, { limits: { writersMax: 10 } });
       const [writer, stale] = cluster.hosts as [Host, Host];
       const oldest = must(cluster.put(writer, 'K', 'version 0').context.live[0], 'a version').dot;
       cluster.crash(stale);
@@ -415,7 +403,7 @@ describe.each([
 
     // A preference list spans data centers, so the loss of one causes no outage. Tabring's *zones* are browser profiles.
     test('[RING-3] each key has an owner in each zone, and survives the loss of a zone', () => {
-      const cluster = clusterOf(9, { zones: 3 });
+      const cluster = new Cluster(9, { zones: 3 });
       const client = cluster.host(0);
       for (const key of manyKeys) expect(new Set(cluster.owners(key).map(({ zone }) => zone)).size).toBe(3);
       for (const key of manyKeys) cluster.put(client, key, key);
@@ -465,7 +453,7 @@ describe.each([
     // If the roots differ, the nodes descend to the leaves, and transfer only the keys that are out of sync. Tabring's
     // trees have a fixed shape, 16 branches and 256 leaves, so a leaf can cover several keys.
     test('[AE-1] owners descend to the one leaf that differs, and transfer one key', () => {
-      const cluster = clusterOf(2, { partitions: 1 });
+      const cluster = new Cluster(2, { partitions: 1 });
       const [A, B] = cluster.hosts as [Host, Host];
       for (const key of manyKeys) cluster.put(A, key, key);
       split(cluster, [B]);
@@ -497,7 +485,7 @@ describe.each([
     // §4.8.1: An administrator adds and removes nodes, and the changes form a history on disk. Tabring has no
     // administrator: an extension lets members vote a node out after `outAfter`, ten minutes by default.
     test('[MEM-6] [MEM-21] the history records that a node joins, is taken out and joins again', () => {
-      const cluster = clusterOf(4, { times: { outAfter: 20_000 } });
+      const cluster = new Cluster(4, { times: { outAfter: 20_000 } });
       const [A, D] = [cluster.host(0), cluster.host(3)];
       const history = () =>
         A.disk.history.flatMap((event) => ('node' in event && event.node === D.id ? event.kind : []));
@@ -532,7 +520,7 @@ describe.each([
     // §4.8.2: A and B may each join a ring without knowing of the other. Seeds, which all nodes know, unite such rings.
     // Tabring has no seed nodes: the signaling server introduces nodes, and is no member.
     test('[SIG-11] two rings become one when the signaling server introduces their nodes', () => {
-      const cluster = clusterOf(0);
+      const cluster = new Cluster(0);
       cluster.world.signalingServer.mood = 'gone';
       const [A, B] = [cluster.world.addHost(), cluster.world.addHost()];
       const members = () =>

@@ -1,6 +1,6 @@
 /**
- * Says which part of a node takes each input, request, message and timer. A part enters its own kinds in its method `register`. So to find the
- * receiver of a message, search for `messages.handle('its type'`.
+ * Says which part of a node takes each input, request, message and timer. A part enters its own kinds in its method `register`. So a search for
+ * `messages.handle` lists the receivers of all messages.
  * The invariant: a kind has one handler. Other parts may *intercept* it: they see it first, and take it by returning true.
  */
 import { assert } from '../basics/assert.ts';
