@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eraseRoom, joinBranches, pageLink, resolveSetAside, revokeInvitation } from '../../src/index.ts';
+import { eraseRoom, holdPrefix, joinBranches, pageLink, resolveSetAside, revokeInvitation } from '../../src/index.ts';
 import { reunion } from './audits.ts';
 import type { Edit } from './ledger.ts';
 import { dayMs } from './log.ts';
@@ -201,7 +201,9 @@ export const rescueStories: Readonly<Record<string, Story>> = {
   '[SEC-22] an own delete in a database that is set aside outlasts a silent connection': kept(async (world) => {
     const [ada, ben, phone] = [await world.found(), world.addDevice(), world.addDevice()];
     world.retire(phone);
-    await world.visit(ada, ({ tab, store }) => tab.do(() => store.put('key', 1)));
+    await world.visit(ada, ({ tab, store }) => tab.do(() => store.put('plain/key', 1)));
+    // Ben deletes the key offline, whoever its owners are.
+    await world.visit(ben, ({ tab, store }) => tab.do(() => holdPrefix(store, 'plain/')));
     await Promise.all([ben, phone].map((device) => world.visit(device, () => sleep(5000))));
     await world.backUpKeeper();
     await revoke(world, ada);
@@ -209,7 +211,7 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     await Promise.all([ben, phone].map((device) => world.visit(device, () => sleep(5000))));
     await meet(world, ada);
     ben.connection.state = 'offline';
-    await world.visit(ben, ({ tab, store }) => tab.do(() => store.delete('key')));
+    await world.visit(ben, ({ tab, store }) => tab.do(() => store.delete('plain/key')));
     ben.connection.state = 'up';
     world.ledger.moving.add(ben);
     await world.open(ben, world.invitation, { join: 'visit' });
@@ -220,7 +222,7 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     await world.pass(1);
     const { tab, store } = await world.open(ben);
     await sleep(15_000);
-    assert.equal((await tab.do(() => store.get('key')))?.found, 'deleted');
+    assert.equal((await tab.do(() => store.get('plain/key')))?.found, 'deleted');
   }),
 
   '[SEC-22] data that is set aside comes along when the user agrees': unkept(async (world) => {

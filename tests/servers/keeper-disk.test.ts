@@ -22,6 +22,7 @@ import {
 import { openNode } from '../../src/node/open-node.ts';
 import { openStore } from '../../src/node/script/open-store.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
+import { sealingOf } from '../../src/room/sealed/sealing.ts';
 import { killAt } from './kill-at.fixture.ts';
 
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-keeper-disk', import.meta.url));
@@ -234,10 +235,18 @@ describe('backups', { timeout: 180_000 }, () => {
     await saveWith(second, old, 'poison');
     expect(await run('backup', backup)).toMatch(/lacks data of its previous backup.*tabring restore.*exit 0$/s);
     expect(await run('restore', backup, '--room', '~kitchen')).toMatch(/Restored 1 room.*exit 0$/s);
-    expect(keysIn(data)).toEqual(['early', 'late']);
+    const { names } = sealingOf({ secret: old, room: '~kitchen' });
+    expect(keysIn(data)).toEqual(['early', 'late'].map((key) => names.stored(key)).sort());
     const [link = ''] = (await run('invitation', '~kitchen')).split('\n');
     expect(link).not.toContain(old.slice(-43));
-    expect(await run('invitation', link, '--old', old)).toBe(`${current}\nexit 0`);
+    // The recovered invitation lacks the data key of the revocation.
+    const recovered = current.replace('sealed.C', 'sealed.A').slice(0, -43);
+    expect((await run('invitation', link, '--old', old)).split('\n')).toEqual([
+      recovered,
+      expect.stringContaining('reads what the old invitation could'),
+      'exit 0',
+    ]);
+    expect(await run('invitation', link, '--old', current)).toBe(`${current}\nexit 0`);
     expect(await run('invitation', link, '--old', createSealedSecret())).toMatch(/do not belong together.*exit 1$/s);
     await second.stop('SIGTERM');
 
@@ -248,7 +257,7 @@ describe('backups', { timeout: 180_000 }, () => {
     expect(await run('restore', backup)).toMatch(/stays apart.*exit 0$/s);
     expect(
       filesIn(data, '.sqlite')
-        .map((path) => fs.readFileSync(path).includes('late'))
+        .map((path) => fs.readFileSync(path).includes(names.stored('late')))
         .sort(),
     ).toEqual([false, true]);
   });

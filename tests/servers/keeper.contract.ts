@@ -62,9 +62,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     await first.close();
     await host.restart();
     const stored = await host.stored();
-    expect(['todo/tea', 'darjeeling', 'dear diary', place.secret].filter((text) => stored.includes(text))).toEqual([
-      'todo/tea',
-    ]);
+    expect(['todo/tea', 'darjeeling', 'dear diary', place.secret].filter((text) => stored.includes(text))).toEqual([]);
 
     await using second = await openTab(host, place);
     const list = await openCollection(second, 'todo/');

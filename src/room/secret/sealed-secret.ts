@@ -67,7 +67,7 @@ const generationOf = (epoch: string): number => Number.parseInt(epoch.slice(0, g
  * such a room, so that its keeper cannot read them ([SEAL-2], [SEAL-6]).
  */
 export const createSealedSecret = (): string =>
-  secretOf({ hidesNames: false, epoch: createEpoch(0), root: createKey(), dataKey: '', isRecovered: false });
+  secretOf({ hidesNames: true, epoch: createEpoch(0), root: createKey(), dataKey: '', isRecovered: false });
 
 /**
  * Returns the secret for a keeper of a sealed room, as in a link for `tabring keep`. It admits to the room, and cannot read values.
