@@ -142,6 +142,18 @@ for (const engine of ['Chromium', 'Firefox'] as const) {
     expect(await browser.call(present, [...notes, ...photos, 'again'])).toEqual([...notes.slice(0, 10), 'again']);
   });
 
+  test(`[STO-44] in ${engine}, a put at the end of the page is stored`, async ({ addresses }) => {
+    await using browser = await start(engine);
+    await openIn(browser, addresses.library);
+    await browser.call(async (key) => {
+      await tabring.get(key);
+      addEventListener('pagehide', () => void tabring.put(key, `${key} ${'x'.repeat(200_000)}`));
+    }, 'last words');
+    await browser.reload();
+    await openIn(browser, addresses.library);
+    expect(await browser.call(present, ['last words'])).toEqual(['last words']);
+  });
+
   test(`[STO-1] [STO-41] ${engine} is killed while it writes and compacts, and has each acknowledged write`, async ({
     addresses,
   }) => {
