@@ -127,10 +127,10 @@ for (const engine of ['Chromium', 'Firefox'] as const) {
     expect(await browser.call(present, [...notes, ...photos])).toEqual([...notes, ...stored]);
     expect(await alarmsIn(browser)).not.toContain('records-lost');
 
-    await browser.call(fillDisk, quota);
-    // Chromium would rely on its last look at the free space, and let the store exceed the quota.
-    if (engine === 'Chromium') await browser.restart('quit').then(() => openIn(browser, addresses.library));
-    expect(await browser.call(update, [keysOf('more', 40), 20_000] as const)).toContain('full');
+    // Firefox frees its journal after each refusal, so the store alone leaves space. Beside other files, Chromium lets it exceed the quota.
+    if (engine === 'Firefox') await browser.call(fillDisk, quota);
+    expect(await browser.call(update, [keysOf('more', 14), 100_000] as const)).toContain('full');
+    for (const length of [10_000, 1000]) await browser.call(update, [keysOf(`more ${length}`, 12), length] as const);
     await browser.call(
       async (keys) => {
         for (const key of keys) await tabring.delete(key);

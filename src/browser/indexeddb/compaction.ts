@@ -11,7 +11,7 @@ import { deleteRecords, divide } from './records.ts';
 import { byKey, deletes, hasEntry, type Row } from './rows.ts';
 import { nameOf, type SegmentKey } from './schema.ts';
 import { type Span, spanFor, spansOf } from './segments.ts';
-import { isFull, writeAtOnce } from './writing.ts';
+import { writeAtOnce } from './writing.ts';
 
 /** The most that one step takes: segments or records of the log, and rows. */
 interface Budget {
@@ -22,9 +22,8 @@ interface Budget {
 const budgets = {
   /** For each record that commits have appended during the last step. So steps stay short, and the log cannot outrun them. */
   usual: { records: 8, rows: 500 },
-  /** A browser may need space for all that a transaction writes, whatever it deletes. */
+  /** A browser may need space for all that a transaction writes, whatever it deletes. In Chromium, even a refused one takes space if it is large. */
   tight: { records: 1, rows: 200 },
-  none: { records: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY },
 };
 
 /** Rows of the log, and the span that gets them. A database without segments has none. */
@@ -33,27 +32,21 @@ interface Share {
   readonly rows: readonly Row[];
 }
 
-/** Empties the log. `isTight`: the disk is full. Rejects if it refuses the last step. */
+/** Empties the log. `isTight`: the disk is full. Rejects if it refuses a step. */
 export async function compact(log: Log, isTight: boolean): Promise<void> {
   const keys = log.records.map(({ key }) => key);
   const rows = presentRows(
     log,
     log.records.flatMap((record) => record.rows),
   );
-  const deleteLog = (transaction: IDBTransaction): void => {
+  await moveToSegments(log, rows, isTight);
+  await writeAtOnce(log.database, ['entries', 'spares', 'damaged'], true, (transaction) => {
     // The range includes a commit that the browser has stored, although it has reported a failure.
     const last = keys.findLast((key) => typeof key === 'number' && !log.damaged.has(nameOf(key)));
     if (last !== undefined) deleteRecords(transaction, IDBKeyRange.upperBound(last));
     for (const key of keys) if (log.damaged.has(nameOf(key))) deleteRecords(transaction, key);
-  };
-  const lastRows: Row[] = [];
-  for (const shares of stepsOf(log, rows, isTight)) {
-    const postpone = (): void => void lastRows.push(...rowsOf(shares));
-    if (shares.at(-1)?.rows.at(-1) === rows.at(-1)) postpone();
-    // Later steps may free space, and so does the deletion of the log.
-    else await step(log, shares).catch((error: unknown) => (isFull(error) ? postpone() : Promise.reject(error)));
-  }
-  await step(log, sharesOf(log.spans, lastRows, budgets.none), deleteLog);
+    log.damage.storeWith(transaction);
+  });
   log.records = log.records.slice(keys.length);
   for (const key of keys) log.damaged.delete(nameOf(key));
   log.forget(rows);
@@ -99,18 +92,12 @@ export const presentRows = (log: Log, rows: readonly Row[]): Row[] =>
 
 /** Takes the result of `presentRows`, and leaves the log as it is. Rejects if the disk refuses a step. */
 export async function moveToSegments(log: Log, rows: readonly Row[], isTight: boolean): Promise<void> {
-  for (const shares of stepsOf(log, rows, isTight)) await step(log, shares);
-}
-
-/** Each step must have ended before the next one is taken, which depends on its segments. */
-function* stepsOf(log: Log, rows: readonly Row[], isTight: boolean): Generator<Share[]> {
   for (let done = 0, times = 1; done < rows.length;) {
-    const budget = isTight
-      ? budgets.tight
-      : { records: times * budgets.usual.records, rows: times * budgets.usual.rows };
+    const { usual, tight } = budgets;
+    const budget = isTight ? tight : { records: times * usual.records, rows: times * usual.rows };
     const shares = sharesOf(log.spans, rows.slice(done, done + budget.rows), budget);
     const recordsBefore = log.records.length;
-    yield shares;
+    await step(log, shares);
     done += rowsOf(shares).length;
     times = Math.max(1, log.records.length - recordsBefore);
   }
@@ -134,11 +121,10 @@ function sharesOf(spans: readonly Span[], rows: readonly Row[], budget: Budget):
   return shares;
 }
 
-/** `finish` makes further requests in the step's transaction. */
-async function step(log: Log, shares: readonly Share[], finish?: (transaction: IDBTransaction) => void): Promise<void> {
+async function step(log: Log, shares: readonly Share[]): Promise<void> {
   const { database, damage, earlier } = log;
   const changes = (await Promise.all(shares.map((share) => mergedShare(log, share)))).flat();
-  if (changes.length === 0 && !finish && !earlier) return;
+  if (changes.length === 0 && !earlier) return;
   const replaced = new Set(changes.flatMap(({ span }) => span?.segments ?? []));
   const segments = changes
     .flatMap(({ rows }) => divide(rows))
@@ -148,7 +134,6 @@ async function step(log: Log, shares: readonly Share[], finish?: (transaction: I
     // Deletions come first, so that the browser can use their space.
     for (const key of replaced) deleteRecords(transaction, key);
     earlier?.remove(transaction, rowsOf(shares));
-    finish?.(transaction);
     damage.storeWith(transaction);
     for (const [key, rows] of segments) log.add(transaction, key, rows, damage.note);
   }).then(() => {

@@ -407,7 +407,7 @@ test('[STO-41] visits that each end after one step finish a compaction', async (
   await write(keys.map((key) => writeOf(key, 100)));
   let steps = 0;
   refuseIf(({ objectStoreNames }) => objectStoreNames.contains('entries') && ++steps > 1);
-  for (let visit = 0; visit < 3; visit++) {
+  for (let visit = 0; visit < 4; visit++) {
     steps = 0;
     await reopen();
     await rest();
@@ -517,14 +517,18 @@ test('[STO-41] a compaction that the disk keeps refusing is tried ever more rare
   expect((await recordsIn('entries')).every(([key]) => isSegmentKey(key))).toBe(true);
 });
 
-test('[STO-41] [STO-30] a full disk gets the space of deleted values back', async () => {
+test('[STO-41] [STO-30] a full disk gets the space of replaced values back, in small steps', async () => {
   const keys = keysOf('a/', 1000);
   await write(keys.map((key) => writeOf(key, 500)));
-  await write(keys.slice(0, 500).map((key) => writeOf(key)));
+  await rest();
+  await write(keys.filter((_, at) => at % 2).map((key) => writeOf(key, 1)));
   const before = await diskBytes();
-  // Only a transaction that deletes the log frees more than it takes.
   const deletes = vi.spyOn(IDBObjectStore.prototype, 'delete');
-  refuseIf((transaction) => !deletes.mock.contexts.some((store) => Object(store).transaction === transaction));
+  const adds = vi.spyOn(IDBObjectStore.prototype, 'add');
+  const callsOf = ({ mock }: typeof deletes | typeof adds, transaction: IDBTransaction): number =>
+    mock.contexts.filter((store) => Object(store).transaction === transaction).length;
+  // There is space only to replace one segment and its sidecar.
+  refuseIf((transaction) => callsOf(deletes, transaction) === 0 || callsOf(adds, transaction) > 2);
   await expect(write([writeOf('more', 1)])).rejects.toMatchObject({ kind: 'full' });
   await rest();
   expect(await diskBytes()).toBeLessThan(0.7 * before);
