@@ -161,6 +161,8 @@ test(`[STO-4] [STO-30] on a full disk, a list of ${lastWithoutLog} shows, and ta
 
   await session.send('Storage.overrideQuotaForOrigin', { origin });
   await expect(() => setAll(page, edited)).toPass();
+  // The conversion waits for a visit that has space.
+  await openList(page, addresses.this, room);
   await expect.poll(() => page.evaluate(earlierRecordsIn)).toBe(0);
   await openList(page, addresses.this, room);
   expect(await itemsIn(page)()).toEqual({ ...items, ...edited });
@@ -171,7 +173,8 @@ test(`[STO-4] [STO-30] on a full disk, a list of ${lastWithoutLog} shows, and ta
 function reportSteps(): void {
   const { commit } = IDBTransaction.prototype;
   IDBTransaction.prototype.commit = function () {
-    const isStep = this.mode !== 'readonly' && this.objectStoreNames.contains('earlier entries');
+    const isStep =
+      this.mode !== 'readonly' && ['entries', 'earlier entries'].every((name) => this.objectStoreNames.contains(name));
     commit.call(this);
     if (isStep) console.log('step');
   };
