@@ -11,7 +11,9 @@ export class PresencePort {
   readonly #cipher: Cipher;
   readonly #feed: (own: OwnPresence | undefined) => void;
   /** The plaintext of each state, which stays the same object while the state does. Undefined if it does not decrypt. */
-  readonly #opened = new WeakMap<Uint8Array, Uint8Array | undefined>();
+  #opened = new WeakMap<Uint8Array, Uint8Array | undefined>();
+  /** The last states, if one of them did not decrypt. */
+  #unread: ReadonlyMap<NodeId, Uint8Array> | undefined;
 
   constructor(cipher: Cipher, feed: (own: OwnPresence | undefined) => void) {
     this.#cipher = cipher;
@@ -36,7 +38,15 @@ export class PresencePort {
       const state = this.#opened.get(stored);
       if (state !== undefined) opened.set(node, state);
     }
+    this.#unread = opened.size < states.size ? states : undefined;
     this.heard(opened);
+  }
+
+  /** The store has a further data key. A state keeps the key that it was set with, also through a revocation. */
+  decryptAgain(): void {
+    if (this.#unread === undefined) return;
+    this.#opened = new WeakMap();
+    this.receive(this.#unread);
   }
 
   #open(node: NodeId, stored: Uint8Array): Uint8Array | undefined {
@@ -48,6 +58,7 @@ export class PresencePort {
   }
 
   close(): void {
+    this.#unread = undefined;
     this.#feed(undefined);
   }
 }

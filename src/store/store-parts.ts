@@ -107,6 +107,7 @@ export class StoreParts {
     });
     if (sealing.keys) {
       this.keyRecords = new KeyRecords(this.driver, sealing.keys, host.ports.transport, isReadOnly);
+      this.keyRecords.onLearned(() => this.presence.decryptAgain());
       this.#unreadable = new Unreadable(sealing.keys, this.keyRecords, () => this.driver.deadlines.now());
     }
     this.edge = new Edge(this.driver, this.names, this.#unreadable);

@@ -21,8 +21,8 @@ import {
 } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { openStore } from '../../src/node/script/open-store.ts';
-import { type Served, Tabring } from './keeper.fixture.ts';
 import { sealingOf } from '../../src/room/sealed/sealing.ts';
+import { type Served, Tabring } from './keeper.fixture.ts';
 import { killAt } from './kill-at.fixture.ts';
 
 const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-keeper-disk', import.meta.url));

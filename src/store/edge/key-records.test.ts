@@ -9,6 +9,7 @@ import {
   DecodeError,
   exportRoom,
   openCollection,
+  openPresence,
   revokeInvitation,
   type Store,
 } from '../../index.ts';
@@ -143,20 +144,29 @@ describe.each([
   });
 });
 
-test('[SEAL-8] a device that knows the key of another branch stores it, and open lists then show that branch', async () => {
+test('[SEAL-8] a device that knows the key of another branch stores it, and open lists, texts and presence then show that branch', async () => {
   const first = createSealedSecret();
   const [theirs = '', ours = ''] = [1, 2].map(() => withNewDataKey(withNextEpoch(first)));
-  const [hub, disk] = [new MemoryHub(), newDisk()];
-  const branch = await device(hub, theirs, disk);
+  const hub = new MemoryHub();
+  const branch = await device(hub, theirs);
   await within((await within(openCollection(branch, 'todo/'))).set('tea', { title: 'tea' }));
+  const written = new TabringProvider(branch, 'notes', new Y.Doc());
+  written.doc.getText().insert(0, 'text');
+  await within(written.destroy());
+  openPresence(branch).set({ name: 'Ada' });
   const ben = await device(hub, ours);
+  const [text, presence, onError] = [new TabringProvider(ben, 'notes', new Y.Doc()), openPresence(ben), vi.fn()];
+  text.on('error', onError);
   const list = await liveList(ben);
-  expect([...list.invalid().keys()]).toEqual(['tea']);
-  await within(branch.close());
+  await until(() => onError.mock.calls.length > 0);
+  expect([[...list.invalid().keys()], presence.snapshot().size]).toEqual([['tea'], 0]);
 
-  await device(hub, ours, disk, [partsOf(theirs)?.dataKey ?? '']);
+  await device(hub, ours, undefined, [partsOf(theirs)?.dataKey ?? '']);
   await until(() => list.get('tea') !== undefined);
+  await until(() => text.doc.getText().toString() === 'text');
+  expect([...presence.snapshot().values()]).toEqual([{ name: 'Ada' }]);
   expect(unreadableIn(ben)).toBeUndefined();
+  await within(text.destroy());
 });
 
 test('[SEAL-9] a device stores no later key under a recovered one', async () => {
