@@ -45,7 +45,7 @@ describe('[SEAL-6] hidden names', () => {
     expect(newNames('garden').stored('todo')).not.toBe(names.stored('todo'));
   });
 
-  test('lead back to their keys, and begin with the stored form of each prefix', () => {
+  test('lead back to their keys, and begin with the stored form of each prefix', async () => {
     const property = fc.property(texts, (parts) => {
       const [key, names] = [parts.join(''), newNames()];
       fc.pre(key !== '');
@@ -55,7 +55,7 @@ describe('[SEAL-6] hidden names', () => {
       const prefixes = letters.map((_, end) => letters.slice(0, end).join('')).concat(key);
       expect(prefixes.filter((prefix) => !stored.startsWith(names.storedPrefix(prefix)))).toEqual([]);
     });
-    fc.assert(property, seeded);
+    await fc.assert(property, seeded);
   });
 
   test('fit a message for each key of 1,024 bytes', () => {
