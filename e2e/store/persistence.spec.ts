@@ -63,7 +63,9 @@ test('[STO-5] a device that is nearly full is an alarm before a write is refused
   const { context } = await startDevice(undefined, { disabled: ['StaticStorageQuota'] });
   const tab = await cluster.openIn(context);
   await tab.putAll(entries);
-  const usage = await tab.page.evaluate(async () => (await navigator.storage.estimate()).usage ?? 0);
+  const used = () => tab.page.evaluate(async () => (await navigator.storage.estimate()).usage ?? 0);
+  await expect.poll(used, 'the reserve').toBeGreaterThan(256 * 1024);
+  const usage = await used();
   await setQuota(context, tab.page, server.url, Math.ceil(usage * 1.08));
   await cluster.reload(tab);
   await cluster.until(async () => expect(await codesOf(tab)).toEqual(['storage-nearfull', 'storage-evictable']));
