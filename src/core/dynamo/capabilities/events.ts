@@ -115,7 +115,8 @@ type Listener<Name extends EventName> = NodeEvents[Name] | Pick<NodeEvents, Name
 
 export type Listeners = { readonly [Name in EventName]?: readonly Listener<Name>[] };
 
-type Call = (...args: unknown[]) => void;
+/** No event has more arguments. Passing them one by one is faster than spreading an array, and each step emits several events. */
+type Call = (first: unknown, second: unknown, third: unknown) => void;
 
 export class Events {
   readonly #calls = new Map<string, readonly Call[]>();
@@ -127,8 +128,10 @@ export class Events {
     }
   }
 
-  emit<Name extends EventName>(name: Name, ...args: Parameters<NodeEvents[Name]>): void {
-    for (const call of this.#calls.get(name) ?? []) call(...args);
+  emit<Name extends EventName>(name: Name, ...args: Parameters<NodeEvents[Name]>): void;
+  emit(name: EventName, first?: unknown, second?: unknown, third?: unknown): void {
+    const calls = this.#calls.get(name);
+    if (calls) for (const call of calls) call(first, second, third);
   }
 }
 
