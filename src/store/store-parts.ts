@@ -130,6 +130,7 @@ export class StoreParts {
       () =>
         createFilePort(
           this.driver,
+          this.edge,
           this.requests,
           () => this.node,
           host.ports.transport,

@@ -25,7 +25,7 @@ export interface FilePort extends Pick<RingNode, 'chunks' | 'hasChunk' | 'unsent
   putCopyLocally(key: string, value: Uint8Array, state: KeyContext, signal: AbortSignal): Promise<Receipt>;
   /** [GET-17] */
   search(key: string, search: Search, signal: AbortSignal): Promise<Versions<Uint8Array>>;
-  /** For each node within reach, its first 1,000 keys of the prefix that have a value. */
+  /** For each node within reach, its first 1,000 keys of the prefix that have a value. Only for files, whose names no room encrypts. */
   keysByNode(prefix: string, signal: AbortSignal): Promise<Map<NodeId, string[]>>;
   waitForFirstLinks(signal: AbortSignal): Promise<void>;
   /** Whether the node is to hold no data, as that of a script whose storage ends with it. */
@@ -44,6 +44,7 @@ export interface FilePort extends Pick<RingNode, 'chunks' | 'hasChunk' | 'unsent
 
 export const createFilePort = (
   driver: Driver,
+  edge: Pick<Driver, 'watch'>,
   requests: KeyRequests,
   node: () => RingNode,
   transport: TransportPort,
@@ -79,7 +80,7 @@ export const createFilePort = (
   onChange(key, listener) {
     if (driver.closed.aborted) return () => undefined;
     let last: string | undefined;
-    return driver.watch(key, (reply) => {
+    return edge.watch(key, (reply) => {
       if (reply.kind !== 'watch') return;
       const state = JSON.stringify([reply.outcome.siblings.map(({ dot }) => dot), reply.outcome.quorum]);
       if (state !== last) listener();
