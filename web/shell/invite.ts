@@ -112,7 +112,7 @@ export class Invite extends LitElement {
                 ${isHereOnly ? nothing : qrCode(link, msg('QR code of the link'))}
                 <p class="mono link" data-testid="invite-link">${link}</p>
                 <div class="row narrow">${ways}</div>
-                ${isHereOnly ? html`<p class="notice warn small">${msg(html`Only this computer can open the link. To let other devices join, start the server with ${startCommand}.`)}</p>` : nothing}
+                ${isHereOnly ? html`<p class="notice warn small"><span>${msg(html`Only this computer can open the link. To let other devices join, start the server with ${startCommand}.`)}</span></p>` : nothing}
                 ${
                   this.replace
                     ? html`<details>
