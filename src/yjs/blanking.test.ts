@@ -10,7 +10,7 @@ const characters = fc.array(fc.constantFrom('a', 'é', 'ก', '퟿', '€', '�
   maxLength: 30,
 });
 
-test('[YJS-5] each mix of blanked and earlier parts gives the same document, and the blanks hide the deleted text', () => {
+test('[YJS-5] each mix of blanked and earlier parts gives the same document, and the blanks hide the deleted text', async () => {
   const property = fc.property(
     characters,
     characters,
@@ -35,5 +35,5 @@ test('[YJS-5] each mix of blanked and earlier parts gives the same document, and
       expect(reader.getMap('näme').toJSON()).toEqual({ këy: 'value' });
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
