@@ -5,7 +5,7 @@
  * the `complete` event of its transaction, and after all batches before it have ended. Only the
  * last opening counts: if `open` or `close` is called during an opening, its database is closed.
  *
- *   write write write ─► one group ─(the turn and the last transaction have ended)─► one transaction ─► complete
+ *   write write write ─► one group commit ─(the turn and the last transaction have ended)─► one transaction ─► complete
  */
 import { openDB, unwrap } from 'idb';
 import { StorageError } from '../../api/errors.ts';
@@ -37,8 +37,8 @@ const closingMs = 2000;
 /** Milliseconds that deleting a database may take. */
 const deletingMs = 10_000;
 
-/** The batches that share one transaction: a group commit. */
-interface Group {
+/** The batches that share one transaction. */
+interface GroupCommit {
   readonly batches: WriteBatch[];
   /** The end of the transaction that holds them. */
   readonly done: Promise<void>;
@@ -71,7 +71,7 @@ export class IdbStorage implements StoragePort {
   /** The last transaction that was begun. */
   #transaction: IDBTransaction | undefined;
   /** Batches for the next transaction. */
-  #nextGroup: Group | undefined;
+  #nextCommit: GroupCommit | undefined;
   /** Resolves, never rejects, when all batches so far have ended. */
   #settled: Promise<unknown> = Promise.resolve();
 
@@ -96,7 +96,7 @@ export class IdbStorage implements StoragePort {
     const end = (): void => {
       this.#isEnding = true;
       this.#lastCommits?.update();
-      this.#nextGroup?.hurry();
+      this.#nextCommit?.hurry();
     };
     globalThis.addEventListener?.('pageshow', comeBack, { signal: controller.signal });
     globalThis.addEventListener?.('pagehide', end, { signal: controller.signal });
@@ -172,10 +172,10 @@ export class IdbStorage implements StoragePort {
   }
 
   async write(batch: WriteBatch): Promise<void> {
-    this.#nextGroup ??= this.#startGroup(this.#openLog());
-    this.#nextGroup.batches.push(batch);
-    if (this.#isEnding) this.#nextGroup.hurry();
-    return this.#nextGroup.done;
+    this.#nextCommit ??= this.#startCommit(this.#openLog());
+    this.#nextCommit.batches.push(batch);
+    if (this.#isEnding) this.#nextCommit.hurry();
+    return this.#nextCommit.done;
   }
 
   async read(read: Read): Promise<Found> {
@@ -224,8 +224,8 @@ export class IdbStorage implements StoragePort {
     return this.#log;
   }
 
-  /** Makes an empty group. It collects batches until all earlier transactions have ended, and is then committed. */
-  #startGroup(log: Log): Group {
+  /** Makes an empty group commit. It collects batches until all earlier transactions have ended, and is then committed. */
+  #startCommit(log: Log): GroupCommit {
     const batches: WriteBatch[] = [];
     const before = this.#settled;
     let hurry = (): void => undefined;
@@ -240,7 +240,7 @@ export class IdbStorage implements StoragePort {
 
   async #commit(log: Log, batches: readonly WriteBatch[]): Promise<void> {
     if (this.#log !== log) throw failure(notOpen());
-    this.#nextGroup = undefined;
+    this.#nextCommit = undefined;
     try {
       if (!isUpgraded(log.database)) await refuseBeforeUpgrade(log.database);
       const change = changeOf(log, batches);
@@ -294,7 +294,7 @@ export class IdbStorage implements StoragePort {
     this.#entries = undefined;
     this.#lastCommits = undefined;
     this.#compactor?.stop();
-    this.#nextGroup = undefined;
+    this.#nextCommit = undefined;
     this.#settled = Promise.resolve();
     return true;
   }

@@ -142,7 +142,7 @@ test('[COLL-45] a burst waits for the unsaved put of each of its items, and so d
   ).toEqual([['sale 1', 'sale 2', 'stock']]);
 });
 
-test('[COLL-45] a group that items with unsaved puts keep joining leaves after `checkMs`', () => {
+test('[COLL-45] a cohort that items with unsaved puts keep joining leaves after `checkMs`', () => {
   const tab = new Tab();
   const waits = many('a', 5).map((key) => {
     tab.edit([key]).take();
@@ -180,7 +180,7 @@ test('[COLL-34] a burst with a value does not wait for an edit that asks other n
   expect(tab.edit(['a']).edit(['b'], 'delete').take()).toEqual([['a', 'b']]);
 });
 
-test("[COLL-33] groups whose deletes wait for each other's writes leave together", () => {
+test("[COLL-33] cohorts whose deletes wait for each other's writes leave together", () => {
   const tab = new Tab();
   tab.unsaved = ['a', 'b'];
   tab.edit(['a']).take();

@@ -5,13 +5,13 @@
  *   plain put      ──────────────────────────────────────────────────────────────────► leaves
  *   update         ─► its turn ──────────────────────────────────────────────────────► leaves
  *   plain delete   ─► its turn, if it reads ─────────────────────────► earlier edits ─► leaves
- *   edit           ─► its turn ─► shows ─► its burst ─► its group ───► earlier edits, if it is a delete ─► leaves
+ *   edit           ─► its turn ─► shows ─► its burst ─► its cohort ──► earlier edits, if it is a delete ─► leaves
  *                                                     └► the backlog ┘
  *
  * - A *line* has the calls of one writer for one key. They take turns, and its edits that are due share a put ([API-31]).
  * - A *burst* is the edits that were called with no `await` between them. It is due when all of them show.
- * - A *group* is the bursts that share a line. It leaves as one request, when one line has no pause, and none an unsaved put ([COLL-45]).
- * - The *backlog* has the lines of bursts that are too large for a group. They leave as the disk saves those before them ([COLL-3]).
+ * - A *cohort* is the bursts that share a line. It leaves as one request, when one line has no pause, and none an unsaved put ([COLL-45]).
+ * - The *backlog* has the lines of bursts that are too large for a cohort. They leave as the disk saves those before them ([COLL-3]).
  *
  * The invariants: no edit that shows waits for the network ([COLL-34]). No delete leaves before an earlier edit that shows ([COLL-33]).
  */
@@ -86,7 +86,7 @@ class Line {
   /** The edits that have not left, in the order in which they have shown. The first `due` of them make the next put. */
   shown: Call[] = [];
   due = 0;
-  group: Group | undefined;
+  cohort: Cohort | undefined;
   /** Set in the backlog. The put gets this time, so that the wait does not change how it merges ([COLL-6]). */
   dueAt: number | undefined;
 
@@ -110,7 +110,7 @@ interface Burst {
   isLarge: boolean;
 }
 
-interface Group {
+interface Cohort {
   readonly lines: Set<Line>;
   since: number;
 }
@@ -146,11 +146,11 @@ export class WriteOrder<W extends Writer> {
   /** The burst of the code that runs now, and the earlier ones that are not due. */
   #burst: Burst | undefined;
   readonly #bursts = new Set<Burst>();
-  readonly #groups = new Set<Group>();
+  readonly #cohorts = new Set<Cohort>();
   readonly #backlog = { writes: new Set<Line>(), deletes: new Set<Line>() };
   /** The lines that have left the backlog, and may not be saved yet. */
   #saving: Line[] = [];
-  /** The edits that deletes wait for, by their place. The backlog's deletes are not among them: a group's write may hold those up. */
+  /** The edits that deletes wait for, by their place. The backlog's deletes are not among them: a cohort's write may hold those up. */
   readonly #unsent = new Set<Call>();
   /** The edits that did not show by the end of their burst, each with the time until which others wait for it. */
   readonly #late = new Map<Call, number>();
@@ -163,7 +163,7 @@ export class WriteOrder<W extends Writer> {
   /** Whether `take` has anything to decide. */
   get isWaiting(): boolean {
     const { writes, deletes } = this.#backlog;
-    const edits = this.#bursts.size + this.#groups.size + writes.size + deletes.size + this.#late.size;
+    const edits = this.#bursts.size + this.#cohorts.size + writes.size + deletes.size + this.#late.size;
     return this.#burst !== undefined || edits + this.#plainDeletes.size + this.#reads.size > 0;
   }
 
@@ -394,14 +394,14 @@ export class WriteOrder<W extends Writer> {
     if (calls.some(({ line }) => (line.shown[line.due]?.burst?.number ?? never) < burst.number)) return;
     for (const call of burst.awaited) leaveBurst(call);
     this.#bursts.delete(burst);
-    const group: Group = { lines: new Set(), since: now };
+    const cohort: Cohort = { lines: new Set(), since: now };
     for (const call of calls) {
       const { line } = call;
       while (call.stage === 'shown') makeNextDue(line);
-      if (!burst.isLarge) this.#addToGroup(line, group);
-      else if (line.group === undefined) this.#addToBacklog(call, now);
+      if (!burst.isLarge) this.#addToCohort(line, cohort);
+      else if (line.cohort === undefined) this.#addToBacklog(call, now);
     }
-    if (group.lines.size > 0) this.#groups.add(group);
+    if (cohort.lines.size > 0) this.#cohorts.add(cohort);
   }
 
   #addToBacklog(call: Call, now: number): void {
@@ -414,23 +414,23 @@ export class WriteOrder<W extends Writer> {
   }
 
   /** A later edit passes the backlog, with the earlier edits of its item. */
-  #addToGroup(line: Line, group: Group): void {
-    const earlier = line.group;
-    if (earlier === group) return;
-    if (earlier) this.#groups.delete(earlier);
+  #addToCohort(line: Line, cohort: Cohort): void {
+    const earlier = line.cohort;
+    if (earlier === cohort) return;
+    if (earlier) this.#cohorts.delete(earlier);
     else this.#withdraw(line);
-    group.since = Math.min(group.since, earlier?.since ?? never);
+    cohort.since = Math.min(cohort.since, earlier?.since ?? never);
     for (const each of earlier?.lines ?? [line]) {
-      each.group = group;
-      group.lines.add(each);
+      each.cohort = cohort;
+      cohort.lines.add(each);
     }
   }
 
   #withdraw(line: Line): void {
-    const { group, dueAt } = line;
+    const { cohort, dueAt } = line;
     if (dueAt !== undefined && !this.#backlog.writes.delete(line)) this.#backlog.deletes.delete(line);
-    if (group?.lines.delete(line) && group.lines.size === 0) this.#groups.delete(group);
-    line.group = undefined;
+    if (cohort?.lines.delete(line) && cohort.lines.size === 0) this.#cohorts.delete(cohort);
+    line.cohort = undefined;
     line.dueAt = undefined;
   }
 
@@ -440,14 +440,16 @@ export class WriteOrder<W extends Writer> {
     this.#saving = writes.size + deletes.size === 0 ? [] : this.#saving.filter((line) => isBusy(line, 1));
     const isPaced = haste === 'calm' && !this.#isAwaited(now);
     const requests = [deletes, writes].flatMap((lines) => this.#fromBacklog(lines, now, haste, isPaced));
-    const puts = this.#fromGroups(now, haste, isPaced);
+    const puts = this.#fromCohorts(now, haste, isPaced);
     if (puts.length > 0) requests.push({ puts, isBulk: puts.length >= orderLimits.putsInBulk });
     return requests.concat(this.#fromBacklog(deletes, now, haste, isPaced));
   }
 
-  /** A pause only saves puts. It must not hold up a caller that sees no effect meanwhile, nor a group for long. */
+  /** A pause only saves puts. It must not hold up a caller that sees no effect meanwhile, nor a cohort for long. */
   #isAwaited(now: number): boolean {
-    return this.#plainDeletes.size + this.#reads.size > 0 || [...this.#groups].some((group) => isOverdue(group, now));
+    return (
+      this.#plainDeletes.size + this.#reads.size > 0 || [...this.#cohorts].some((cohort) => isOverdue(cohort, now))
+    );
   }
 
   #fromBacklog(lines: Set<Line>, now: number, haste: Haste, isPaced: boolean): DueRequest<W>[] {
@@ -465,13 +467,13 @@ export class WriteOrder<W extends Writer> {
     return requests;
   }
 
-  /** Groups whose deletes wait for each other's writes leave together. */
-  #fromGroups(now: number, haste: Haste, isPaced: boolean): DuePut<W>[] {
-    let free = [...this.#groups].flatMap((group) => {
-      const lines = [...group.lines];
+  /** Cohorts whose deletes wait for each other's writes leave together. */
+  #fromCohorts(now: number, haste: Haste, isPaced: boolean): DuePut<W>[] {
+    let free = [...this.#cohorts].flatMap((cohort) => {
+      const lines = [...cohort.lines];
       if (haste === 'last') return lines.filter((line) => !isBusy(line, never)).map((line) => [line]);
-      // On a slow disk, lines with unsaved puts may keep joining a group.
-      const unsavedMax = lines.length > 1 && isOverdue(group, now) ? 2 : 1;
+      // On a slow disk, lines with unsaved puts may keep joining a cohort.
+      const unsavedMax = lines.length > 1 && isOverdue(cohort, now) ? 2 : 1;
       const isPaused = isPaced && lines.every((line) => this.#pauseEnd(line, now) > now);
       return isPaused || lines.some((line) => isBusy(line, unsavedMax)) ? [] : [lines];
     });
@@ -515,7 +517,7 @@ export class WriteOrder<W extends Writer> {
     for (const { line, place, stage } of this.#unsent) {
       if (stage === 'due' ? leaving?.has(line) : stage === 'called' && isLocal && line.isAsking) continue;
       if (place > reach) firstReplaced = never;
-      const replacedAt = stage === 'due' && line.group === undefined ? line.deleteAt : undefined;
+      const replacedAt = stage === 'due' && line.cohort === undefined ? line.deleteAt : undefined;
       firstReplaced = Math.min(firstReplaced, place);
       if (replacedAt === undefined) return firstReplaced;
       reach = Math.max(reach, replacedAt);
@@ -536,7 +538,7 @@ export class WriteOrder<W extends Writer> {
     const note = (time: number): void => {
       if (time > now) wakeAt = Math.min(wakeAt, time);
     };
-    for (const { lines, since } of this.#groups) {
+    for (const { lines, since } of this.#cohorts) {
       for (const line of lines) note(this.#pauseEnd(line, now));
       if (lines.size > 1) note(since + orderLimits.checkMs);
     }
@@ -569,7 +571,7 @@ const isDelete = ({ deleteAt }: Line): boolean => deleteAt !== undefined;
 /** Also true if the clock was set back. */
 const isOver = (until: number, now: number): boolean => now >= until || now < until - orderLimits.checkMs;
 
-const isOverdue = ({ lines, since }: Group, now: number): boolean =>
+const isOverdue = ({ lines, since }: Cohort, now: number): boolean =>
   lines.size > 1 && isOver(since + orderLimits.checkMs, now);
 
 function startNext(line: Line): void {
