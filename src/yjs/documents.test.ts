@@ -1,6 +1,6 @@
 /** The life of a document, and many documents in one store. */
 import { expect, test, vi } from 'vitest';
-import { type Doc, Text } from 'yjs';
+import { type Doc, decodeUpdateV2, Text } from 'yjs';
 import { withBandwidth } from '../files/files.fixture.ts';
 import { exportRoom, importRoom, openCollection, openPresence, type Store } from '../index.ts';
 import {
@@ -18,6 +18,7 @@ import {
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { deleteDocument, TabringProvider } from './index.ts';
 import { type Editor, editorOf, longText, newDoc, textOn, valueBytesOn } from './provider.fixture.ts';
+import { seedUpdate } from './seed.ts';
 
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 
@@ -54,20 +55,21 @@ test('[YJS-13] a seed with a shared type under a key is refused, and a stored do
   expect([ben.errors, ben.doc.getMap('settings').toJSON()]).toEqual([[], { page: 'Welcome.' }]);
 });
 
+const settingsSeed = (...keys: string[]) => ({
+  seed(doc: Doc) {
+    for (const key of keys) doc.getMap('settings').set(key, 'default');
+  },
+});
+
 // The hashes of the seeds decide which of them Yjs prefers.
 test.each(['icon', 'owner', 'colour', 'size'].flatMap((more) => [[more, true] as const, [more, false] as const]))(
   '[YJS-13] a seed with the new key %s hides no value of a user; its device edits first: %s',
   async (more, editsFirst) => {
     const { a, b, c, opened } = await ring(3);
-    const seedOf = (keys: string[]) => ({
-      seed(doc: Doc) {
-        for (const key of keys) doc.getMap('settings').set(key, 'default');
-      },
-    });
     isolate(opened, b);
-    const ada = await editorOf(a, {}, newDoc(), seedOf(['title']));
+    const ada = await editorOf(a, {}, newDoc(), settingsSeed('title'));
     ada.doc.getMap('settings').set('title', 'Groceries');
-    const ben = await editorOf(b, {}, newDoc(), seedOf(['title', more]));
+    const ben = await editorOf(b, {}, newDoc(), settingsSeed('title', more));
     if (editsFirst) await ben.type('milk');
     heal(opened);
     await pass(30_000);
@@ -80,6 +82,41 @@ test.each(['icon', 'owner', 'colour', 'size'].flatMap((more) => [[more, true] as
     expect(titles(ada, ben, await editorOf(c))).toEqual(['Shopping', 'Shopping', 'Shopping']);
   },
 );
+
+/** A user has set a title. `others` are the seeds of other releases, each of which Yjs prefers to all before it. */
+async function titled() {
+  const { a } = await ring(1);
+  const updateOf = (more: string) => seedUpdate(settingsSeed('title', more).seed);
+  const clientOf = (more: string) => decodeUpdateV2(updateOf(more)).structs[0]?.id.client ?? 0;
+  const [first = '', ...later] = ['icon', 'owner', 'colour'].sort((one, other) => clientOf(one) - clientOf(other));
+  const { doc, provider } = await editorOf(a, {}, newDoc(), settingsSeed('title', first));
+  doc.getMap('settings').set('title', 'Groceries');
+  await within(provider.destroy());
+  return { a, others: later.map(updateOf) };
+}
+
+test('[YJS-13] a value outlasts one changed seed after another', async () => {
+  const { a, others } = await titled();
+  const ada = await editorOf(a);
+  for (const seed of others) {
+    await within(a.bytes.put('yjs/notes/7', seed));
+    await ada.type('!');
+    await pass(5000);
+    for (const { doc } of [ada, await editorOf(a)]) expect(doc.getMap('settings').get('title')).toBe('Groceries');
+  }
+});
+
+test('[YJS-13] a value that a seed has beaten is written again once, however often the document is opened', async () => {
+  const { a, others } = await titled();
+  for (const seed of others) await within(a.bytes.put('yjs/notes/7', seed));
+  const put = vi.fn(a.bytes.put);
+  for (const _ of [1, 2, 3]) {
+    const { doc, provider } = await editorOf(a, { put });
+    await pass(5000);
+    await within(provider.destroy());
+    expect([doc.getMap('settings').get('title'), put.mock.calls.length]).toEqual(['Groceries', 1]);
+  }
+});
 
 test('[YJS-14] an open provider hears of a deletion, and only an edit brings the document back', async () => {
   const { a, b, disks } = await ring(2);

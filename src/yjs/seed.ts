@@ -1,6 +1,6 @@
-/** The initial content of a document ([YJS-13]). The invariant: a seed hides no value that a user has written. */
+/** The initial content of a document ([YJS-13]). The invariant: a seed hides no plain value that a user has written. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { ContentType, Doc, encodeStateAsUpdateV2, getState, Item, type Transaction } from 'yjs';
+import { ContentType, Doc, encodeStateAsUpdateV2, getState, type ID, Item, type Transaction } from 'yjs';
 import { Copier } from './copier.ts';
 import { hasContent } from './excerpt.ts';
 import { deletes, type Extent, extentOfItem } from './extent.ts';
@@ -13,6 +13,12 @@ const clientOf = (bytes: Uint8Array): number =>
     .reduce((hash, byte) => 256 * hash + byte);
 
 const isOfSeed = ({ id }: Item): boolean => id.client < 2 ** 24;
+
+/** A copy of a user's value follows another client's value. A seed's value follows none, or one of the same seed. */
+const isCopy = (item: Item): boolean => isOfSeed(item) && (item.origin ?? item.id).client !== item.id.client;
+
+const clientOfCopy = (of: Item, after: ID | null): number =>
+  clientOf(new TextEncoder().encode(JSON.stringify([of.lastId, after])));
 
 /** The update's client is a hash of the content. So equal seeds are the same changes, which Yjs takes once, and different seeds share no clock. */
 export function seedUpdate(fill: (doc: Doc) => void): Uint8Array {
@@ -46,18 +52,30 @@ export function copyValuesBeatenBySeeds(
   stored: () => Extent,
 ): { copy: Extent; winner: Extent }[] {
   const { doc, changed, deleteSet } = transaction;
+  const isJustBeaten = (item: Item | null): boolean =>
+    item !== null &&
+    hasContent(item) &&
+    !(item.content instanceof ContentType) &&
+    deletes(deletionsIn(deleteSet), item.lastId) &&
+    !deletes(stored(), item.lastId);
   return [...doc.share.values()].flatMap((root) =>
     [...(changed.get(root) ?? [])].flatMap((key) => {
       const winner = key === null ? undefined : root._map.get(key);
       if (!(winner instanceof Item) || winner.deleted || !isOfSeed(winner)) return [];
-      let beaten = winner.left;
-      while (beaten && isOfSeed(beaten)) beaten = beaten.left;
-      if (!beaten || !hasContent(beaten) || beaten.content instanceof ContentType) return [];
-      if (!deletes(deletionsIn(deleteSet), beaten.lastId) || deletes(stored(), beaten.lastId)) return [];
-      const client = clientOf(new TextEncoder().encode(JSON.stringify([beaten.lastId, winner.lastId])));
+      const original = nearestBefore(winner, (item) => !isOfSeed(item));
+      // A copy stands for its original against a further seed. Of two copies, only the originals tell which is the later.
+      const beaten = [original, isCopy(winner) ? null : nearestBefore(winner, isCopy)].find(isJustBeaten);
+      if (!beaten || winner.id.client === clientOfCopy(beaten, winner.origin)) return [];
+      const client = clientOfCopy(beaten, winner.lastId);
       if (getState(doc.store, client) > 0) return [];
       const copy = new Copier(transaction, client, client).copy(beaten, beaten.content.copy(), root, winner);
       return { copy: extentOfItem('+', copy), winner: extentOfItem('+', winner) };
     }),
   );
+}
+
+function nearestBefore({ left }: Item, isWanted: (item: Item) => boolean): Item | null {
+  let item = left;
+  while (item && !isWanted(item)) item = item.left;
+  return item;
 }
