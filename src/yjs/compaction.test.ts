@@ -5,7 +5,7 @@ import { heal, isolate, newDisk, nobody, open, ring, within } from '../store/sto
 import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { deleteDocument } from './index.ts';
-import { editorOf, longText, textOn, valueBytesOn } from './provider.fixture.ts';
+import { editorOf, longText, newDoc, textOn, valueBytesOn } from './provider.fixture.ts';
 
 const rest = (): Promise<unknown> => vi.advanceTimersByTimeAsync(10_000);
 const never = (): Promise<never> => new Promise(() => undefined);
@@ -88,6 +88,19 @@ test('[YJS-5] a reader frees the text that a closed tab has deleted, and then wr
     await rest();
     expect([disks.flatMap(piecesOn), put.mock.calls.length]).toEqual([[], puts]);
   }
+});
+
+test('[YJS-5] neither a writer nor a reader frees the text that its gcFilter keeps', async () => {
+  const { a, disks } = await ring(1);
+  const keeping = () => Object.assign(newDoc(), { gcFilter: () => false });
+  const ada = await editorOf(a, {}, keeping());
+  ada.text.insert(0, password);
+  await rest();
+  ada.text.delete(0, password.length);
+  await rest();
+  await editorOf(a, {}, keeping());
+  await rest();
+  expect(disks.flatMap(piecesOn)).toEqual(password.split(' '));
 });
 
 test('[YJS-5] [YJS-14] a reader that is cut off brings no deleted document back', async () => {

@@ -11,7 +11,7 @@ import { merged } from './merge.ts';
 import { isOfOtherCopy } from './other-copy.ts';
 import { groupedByStamps, hasStamps, knownTo, restoresOf } from './restores/stamps.ts';
 import { docOf } from './stored-document.ts';
-import { hasDeleted, type Rewrite, rewritesOf } from './sweep.ts';
+import { hasDeleted, keptBy, type Rewrite, rewritesOf } from './sweep.ts';
 import { bytesIn, type Entry, isFull, type UpdateLog } from './update-log.ts';
 
 interface Room {
@@ -125,7 +125,8 @@ export class Compaction {
 
   #rewrites(): Rewrite[] {
     if (!this.#doc.gc) return [];
-    const entries = this.#afterRestores(this.#log.entries());
+    const kept = keptBy(this.#doc);
+    const entries = this.#afterRestores(this.#log.entries()).filter((entry) => !hasDeleted(entry, kept));
     // A document of another copy of Yjs takes some text for deleted.
     if (this.#hasWritten)
       return rewritesOf(this.#log, entries, isOfOtherCopy(this.#doc) ? docOf(this.#log.updates()) : this.#doc);

@@ -1,5 +1,5 @@
 /** Finds the stored updates that still have deleted content, and the writes that remove it ([YJS-5]). compaction.ts decides when. */
-import { type Doc, decodeUpdateV2, snapshot } from 'yjs';
+import { type Doc, decodeUpdateV2, type GC, Item, snapshot } from 'yjs';
 import { blanked } from './blanking.ts';
 import { excerptOf, hasContent } from './excerpt.ts';
 import { contains, deletionsOf, type Extent, without } from './extent.ts';
@@ -32,6 +32,13 @@ export function rewritesOf(log: UpdateLog, entries: readonly Entry[], doc: Doc):
     if (parts.length === 0) return [];
     return { entry, freed: 0, written: parts.length * limits.partBytes, write: () => log.replaceParts(parts) };
   });
+}
+
+/** The deleted content that the application's `gcFilter` keeps, as for a history. */
+export function keptBy(doc: Doc): Extent {
+  const isKept = (struct: Item | GC): boolean =>
+    struct.deleted && struct instanceof Item && hasContent(struct) && !doc.gcFilter(struct);
+  return deletionsOf([...doc.store.clients.values()].flatMap((structs) => structs.filter(isKept)));
 }
 
 /** The clocks whose content an entry has, written as deletions. An entry never changes. */
