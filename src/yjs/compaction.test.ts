@@ -74,7 +74,7 @@ test.each([20, 6000, 700_000])(
   },
 );
 
-test('[YJS-5] a reader frees the text that a closed tab has deleted, and then writes nothing', async () => {
+test('[YJS-5] the next page of a node frees the text that a closed one has deleted, and other readers write nothing', async () => {
   const { a, b, disks } = await ring(2);
   const ada = await editorOf(a);
   await ada.type('tea');
@@ -82,9 +82,13 @@ test('[YJS-5] a reader frees the text that a closed tab has deleted, and then wr
   await rest();
   ada.text.delete(0, password.length);
   await within(ada.provider.destroy());
-  const put = vi.fn(b.bytes.put);
+  const ofReader = vi.fn(b.bytes.put);
+  await editorOf(b, { put: ofReader });
+  await rest();
+  expect(ofReader).not.toHaveBeenCalled();
+  const put = vi.fn(a.bytes.put);
   for (const puts of [1, 1]) {
-    expect((await editorOf(b, { put })).read()).toBe('tea');
+    expect((await editorOf(a, { put })).read()).toBe('tea');
     await rest();
     expect([disks.flatMap(piecesOn), put.mock.calls.length]).toEqual([[], puts]);
   }
@@ -105,11 +109,10 @@ test('[YJS-5] neither a writer nor a reader frees the text that its gcFilter kee
 
 test('[YJS-5] [YJS-14] a reader that is cut off brings no deleted document back', async () => {
   const { a, b, opened } = await ring(3);
-  await editorOf(b).then(({ provider }) => within(provider.destroy()));
-  const ada = await editorOf(a);
-  await ada.type('team');
-  ada.text.delete(3, 1);
-  await within(ada.provider.destroy());
+  const earlier = await editorOf(b);
+  await earlier.type('team');
+  earlier.text.delete(3, 1);
+  await within(earlier.provider.destroy());
   await rest();
   isolate(opened, b);
   await within(deleteDocument(a, 'notes'));

@@ -50,7 +50,7 @@ export class Compaction {
     if (this.#isSweepDue) this.#sweepSoon();
   }
 
-  /** The log has what is within reach. A tab that has deleted text may have closed before its sweep. */
+  /** The log has what is within reach. An earlier page of this node may have deleted text, and closed before its sweep. */
   opened(): void {
     this.#freeLeftovers();
     this.#sweepSoon();
@@ -130,10 +130,11 @@ export class Compaction {
     // A document of another copy of Yjs takes some text for deleted.
     if (this.#hasWritten)
       return rewritesOf(this.#log, entries, isOfOtherCopy(this.#doc) ? docOf(this.#log.updates()) : this.#doc);
-    // A reader's put must not bring back a deleted document, and its `Doc` may have changes that are stored nowhere, such as a seed.
+    // A put would outlast a concurrent deletion of the document. So a tab that has not edited only completes the edits of its own node.
     const present = this.#room.isCurrent() ? entries.filter((entry) => !this.#log.isEarlier(entry)) : [];
-    const stored = this.#log.extent();
-    if (!present.some((entry) => hasDeleted(entry, stored))) return [];
+    const own = this.#log.ownExtent();
+    if (!present.some((entry) => hasDeleted(entry, own))) return [];
+    // Its `Doc` may have changes that are stored nowhere, such as a seed.
     return rewritesOf(this.#log, present, docOf(this.#log.updates()));
   }
 }

@@ -150,6 +150,13 @@ export class UpdateLog {
     return isSlot && Number(name) < this.#generation * slotsOfGeneration;
   }
 
+  /** The changes in the slots of this node's series, in the present generation. */
+  ownExtent(): Extent {
+    const isOwn = ({ isSlot, name }: Entry): boolean =>
+      isSlot && (Number(name) % slotsOfGeneration) % limits.series === this.#series;
+    return unionOf(extentsOf(this.entries().filter((entry) => isOwn(entry) && !this.isEarlier(entry))));
+  }
+
   /** The changes that the present generation has. */
   extent(): Extent {
     return unionOf(extentsOf(this.entries().filter((entry) => !this.isEarlier(entry))));
