@@ -92,6 +92,7 @@ export type {
   EditOptions,
   ElementOf,
   NumberField,
+  SetOptions,
 } from './collection/api.ts';
 export { InvalidItemError, type ItemIssue, MissingItemError, OutdatedError } from './collection/errors.ts';
 export { openCollection } from './collection/open-collection.ts';

@@ -120,7 +120,7 @@ export const lists: Workloads = {
     async prepare(room, count) {
       const { tab, list, mirror } = await sharedList(room, 1);
       await list.close();
-      const newer = await openCollection<{ labels: string[] }>(tab, prefix, { version: 2, migrate });
+      const newer = await openCollection<{ labels: string[] }>(tab, prefix, { version: 2, minVersion: 1, migrate });
       const labels = () => newer.get(firstId)?.labels.length;
       await newer.add(firstId, 'labels', 'by version 2');
       await pause(1000);
@@ -152,7 +152,7 @@ export const lists: Workloads = {
       await list.close();
       const schema = z.object({ title: z.string(), done: z.boolean(), labels: z.array(z.string()) });
       return async () => {
-        const newer = await openCollection(tab, prefix, { schema, version: 2, migrate });
+        const newer = await openCollection(tab, prefix, { schema, version: 2, minVersion: 1, migrate });
         await until(() => newer.snapshot().items.size === count);
         await Promise.all(ids.map((id) => newer.patch(id, { done: true })));
       };

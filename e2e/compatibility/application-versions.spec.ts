@@ -16,7 +16,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => server.close());
 
-async function load(page: Page, versions?: { version: 2; minVersion?: 2 }): Promise<void> {
+async function load(page: Page, versions?: { version: 2; minVersion?: 1 }): Promise<void> {
   await page.goto(addressOf(server, 'present'));
   await page.waitForFunction(() => 'library' in globalThis);
   await page.evaluate(async (versions) => {
@@ -34,7 +34,7 @@ test('[COLL-17] [COLL-18] version 2 keeps the offline edits of version 1, and ca
   const older = await (await ring.newContext()).newPage();
   const newer = await (await ring.newContext()).newPage();
   await load(older);
-  await load(newer, { version: 2 });
+  await load(newer, { version: 2, minVersion: 1 });
   await older.evaluate(() => taskList.set('a', { name: 'tea' }));
   await expect.poll(itemsIn(newer)).toEqual({ a: { title: 'tea' } });
   await newer.evaluate(() => taskList.add('a', 'tags', 'hot'));
@@ -48,10 +48,10 @@ test('[COLL-17] [COLL-18] version 2 keeps the offline edits of version 1, and ca
   expect(await itemsIn(newer)()).toEqual({ a: { title: 'rum', tags: ['hot', 'new'] } });
   await ring.unblockServer();
   await load(older);
-  await expect.poll(itemsIn(newer)).toEqual({ a: { title: 'gin', tags: ['hot', 'new'] }, b: { title: 'milk' } });
-  expect(await newer.evaluate(() => taskList.conflicts('a'))).toEqual({ title: ['rum'] });
+  await expect.poll(itemsIn(newer)).toEqual({ a: { title: 'rum', tags: ['hot', 'new'] }, b: { title: 'milk' } });
+  await expect.poll(() => newer.evaluate(() => taskList.conflicts('a'))).toEqual({ title: ['gin'] });
 
-  await load(newer, { version: 2, minVersion: 2 });
+  await load(newer, { version: 2 });
   await expect.poll(() => older.evaluate(() => taskList.snapshot().outdated)).toBe(true);
   await expect(older.evaluate(() => taskList.delete('a'))).rejects.toThrow('this page is outdated');
 });

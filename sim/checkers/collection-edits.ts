@@ -4,7 +4,7 @@
  * - [COLL-5] An acknowledged edit is in a live version, unless a delete had seen it.
  * - [COLL-6] A field shows a write that no other write of the field had seen. All other such writes are its conflicts.
  * - [COLL-7] A counter is the sum of the increments in the live versions, each once. If the item was deleted and made again, the
- *   counter may lack only the increments that its first new increment had seen.
+ *   counter may lack only the increments that the new set, or the first new increment, had seen.
  * - [COLL-8] An item is there if, and only if, its key has a live version.
  *
  * The record covers only honest writes. So an item with a version that a liar has made up or touched is not judged.
@@ -41,6 +41,8 @@ export class CollectionEditsChecker implements Observer, TabListener {
   readonly #ofPuts = new Map<readonly ItemEdit[], Lineage>();
   /** The increments that have found no counter in their item, and so have begun one at 0. */
   readonly #firstIncrements = new Set<ItemEdit>();
+  /** The sets by which a tab has made an item again that it had deleted. */
+  readonly #remakes = new Set<ItemEdit>();
   /** By tab and key, the lineage of the tab's last write, if that was a delete. */
   readonly #deleted = new Map<CollectionTab, Map<string, Lineage>>();
 
@@ -61,6 +63,7 @@ export class CollectionEditsChecker implements Observer, TabListener {
     const parents = this.#writesIn(key, token.context.live);
     const lineage = union(parents.flatMap((parent) => this.#ofWrites.get(parent) ?? []));
     if (parents.length === 0) for (const edit of deleted.get(key)?.perhaps ?? []) lineage.perhaps.add(edit);
+    if (parents.length === 0 && deleted.has(key) && edits[0]) this.#remakes.add(edits[0]);
     if (parents.length > 1) this.#world.mark('item merged');
     for (const edit of edits) {
       this.#ofEdits.set(edit, union([lineage]));
@@ -86,11 +89,13 @@ export class CollectionEditsChecker implements Observer, TabListener {
     return [...within.sure].filter((edit) => this.#firstIncrements.has(edit) && !this.#isRemade(edit, within));
   }
 
-  /** The values that the counter may have: one for each first increment, without the increments that it had seen. */
+  /** The values that the counter may have: one for each first increment and each new set, without the increments that it had seen. */
   #countsOf(within: Lineage): number[] {
     const seenBy = (first: ItemEdit): number => sumOf(this.#ofEdits.get(first)?.perhaps ?? new Set());
-    const counts = this.#countersIn(within).map((first) => sumOf(within.perhaps) - seenBy(first));
-    return counts.length > 0 ? counts : [0];
+    const remakes = [...within.sure].filter((edit) => this.#remakes.has(edit) && !this.#isRemade(edit, within));
+    const firsts = this.#countersIn(within);
+    const counts = [...firsts, ...remakes].map((first) => sumOf(within.perhaps) - seenBy(first));
+    return firsts.length > 0 ? counts : [0, ...counts];
   }
 
   #writesIn(key: string, live: Parameters<typeof has>[0]): WriteOperation[] {

@@ -43,7 +43,7 @@ export class SeededItemsChecker implements Observer, TabListener {
       past: withPast(this.#madeIn(write.key, write.token.context.live)),
     };
     this.#made.set(call, made).set(write, made);
-    if (call.edit.isUndo) this.#world.mark('edit undone');
+    if (call.edit.undoes) this.#world.mark('edit undone');
   }
 
   atRest(): void {
@@ -92,8 +92,8 @@ function elementsAfter(all: readonly Made[]): unknown[] {
 /** The titles of the patches that no patch, and no undo of their own tab, has seen. */
 function titlesAfter(all: readonly Made[]): unknown[] {
   const isReplaced = (patch: Made): boolean =>
-    all.some(({ tab, edit, past }) => edit.kind === 'patch' && past.has(patch) && (!edit.isUndo || tab === patch.tab));
+    all.some(({ tab, edit, past }) => edit.kind === 'patch' && past.has(patch) && (!edit.undoes || tab === patch.tab));
   return all.flatMap((made) =>
-    made.edit.kind === 'patch' && !made.edit.isUndo && !isReplaced(made) ? [made.edit.fields.title] : [],
+    made.edit.kind === 'patch' && !made.edit.undoes && !isReplaced(made) ? [made.edit.fields.title] : [],
   );
 }

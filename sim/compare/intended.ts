@@ -1,5 +1,6 @@
 /** The differences from the last release that are meant. Recording a release empties this list. */
 import type { Difference } from './differences.ts';
+import type { Fact } from './outcome.ts';
 
 interface Intended {
   /** The first words of its line in the changelog. */
@@ -7,4 +8,49 @@ interface Intended {
   readonly covers: (difference: Difference) => boolean;
 }
 
-export const intended: readonly Intended[] = [];
+const hasItemCall = ({ sequence }: Difference, ...names: string[]): boolean =>
+  sequence?.kind === 'item' && sequence.calls.some(({ name }) => names.includes(name));
+
+/** The values of each field in what an item shows, such as `[count=10 title=a,b]`. */
+const fieldsIn = ({ value }: Fact): Map<string, string[]> =>
+  new Map(
+    Array.from(`${value}`.matchAll(/(\w+)=([\w,]*)/g), ([, name = '', values = '']) => [name, values.split(',')]),
+  );
+
+/** Whether the item has only gained titles, and differs otherwise in these fields at most. */
+function differsOnlyIn({ sequence, before, after }: Difference, ...names: string[]): boolean {
+  const [had, has] = [fieldsIn(before), fieldsIn(after)];
+  const isKept = (name: string): boolean =>
+    name === 'title'
+      ? (had.get(name) ?? []).every((title) => has.get(name)?.includes(title))
+      : names.includes(name) || `${had.get(name)}` === `${has.get(name)}`;
+  return sequence?.kind === 'item' && had.size > 0 && has.size > 0 && [...had.keys(), ...has.keys()].every(isKept);
+}
+
+export const intended: readonly Intended[] = [
+  {
+    changelog: 'To end a conflict, call `conflicts(id)` before you patch the field',
+    covers: (difference) => differsOnlyIn(difference),
+  },
+  {
+    // A set of this program unsets the other fields.
+    changelog: 'To start a count again, `patch` the number',
+    covers: (difference) =>
+      hasItemCall(difference, 'set') &&
+      hasItemCall(difference, 'increment', 'add', 'remove') &&
+      differsOnlyIn(difference, 'count', 'tags'),
+  },
+  {
+    changelog: 'Await a `seed` if it must be on the disk',
+    covers: (difference) =>
+      hasItemCall(difference, 'seed') &&
+      (['result', 'quorum', 'time'].includes(difference.after.aspect) ||
+        (hasItemCall(difference, 'delete') && difference.before.value === 'nothing')),
+  },
+  {
+    changelog: "A guest's seed is not stored beside the room's item",
+    covers: (difference) =>
+      hasItemCall(difference, 'seed') &&
+      differsOnlyIn(difference, 'note', ...(hasItemCall(difference, 'remove') ? ['tags'] : [])),
+  },
+];

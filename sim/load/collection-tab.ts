@@ -100,7 +100,7 @@ export class CollectionTab {
   }
 
   conflicts(id: string): ReadonlyMap<string, readonly unknown[]> {
-    return this.#model.conflicts(id);
+    return new Map(Array.from(this.#model.losersOf(id), ([field, all]) => [field, all.map(({ value }) => value)]));
   }
 
   /** The writes of the item's key that the tab has seen, and the versions that it has. */

@@ -150,13 +150,13 @@ const ofItems: readonly Change[] = [
   {
     name: 'collection: a put merges only the first sibling',
     file: '../collection/item/item-format.ts',
-    find: 'siblings.length > 0 ? mergeSiblings(siblings) : undefined',
-    replace: 'siblings.length > 0 ? mergeSiblings(siblings.slice(0, 1)) : undefined',
+    find: 'items.length > 1 ? mergeItems(items) : items[0]',
+    replace: 'items[0]',
   },
   {
     name: 'collection: a write that a sibling has not seen counts as replaced',
     file: '../collection/item/item.ts',
-    find: 'hasReplaced(item, stamp, writesOf(item)[0]?.stamp.time)',
+    find: 'hasReplaced(side.item, entry.stamp, side.writtenAt)',
     replace: 'true',
   },
   {
@@ -171,23 +171,38 @@ const ofLaws: readonly Mutant[] = [
   {
     name: 'collection: a seed wins against a tombstone',
     file: '../collection/item/item-format.ts',
-    find: 'texts.includes(tombstone) &&',
-    replace: 'false &&',
+    find: 'item.isEdited ? item : undefined',
+    replace: 'item',
     test: 'src/collection/requests/seeds.test.ts',
   },
   {
     name: 'collection: a removal takes an addition that it has not seen',
-    file: '../collection/item/tagged-set.ts',
-    find: 'hasSeen(stamp, element) &&',
-    replace: '',
+    file: '../collection/item/field.ts',
+    find: "kind === 'append' || !present.has(checksum)",
+    replace:
+      "!field.entries.some((each) => each.kind === 'removal' && each.checksum === checksum) && !present.has(checksum)",
     test: 'src/collection/item/sets.test.ts',
   },
   {
     name: 'collection: an undo wins against a concurrent edit',
-    file: '../collection/editing/edit.ts',
-    find: 'edit.isUndo ?',
-    replace: 'false ?',
+    file: '../collection/editing/field-writes.ts',
+    find: "writeField(item, name, 'yielding', value,",
+    replace: "writeField(item, name, 'edit', value,",
     test: 'src/collection/editing/undo.test.ts',
+  },
+  {
+    name: 'collection: a write drops the conflicts that nobody has read',
+    file: '../collection/editing/apply-edit.ts',
+    find: '[...overtaken, ...unread]',
+    replace: 'overtaken',
+    test: 'src/collection/reference.property.test.ts',
+  },
+  {
+    name: 'collection: the defaults of a later start stay',
+    file: '../collection/item/item.ts',
+    find: '!isSameStart(item.start, start)',
+    replace: 'false',
+    test: 'src/collection/reference.property.test.ts',
   },
 ];
 

@@ -111,14 +111,14 @@ export const writers: readonly Mutant[] = [
   },
   {
     name: 'collection: a forgotten editor leaves no horizon',
-    file: '../collection/item/item.ts',
-    find: 'if (device !== undefined) advanceHorizon(horizons, device, time);',
+    file: '../collection/item/seen.ts',
+    find: 'if (device !== undefined) advance(horizons, device, time);',
     replace: '',
     test: 'src/collection/item/page-loads.test.ts',
   },
   {
     name: 'collection: a horizon alone drops a write',
-    file: '../collection/item/item.ts',
+    file: '../collection/item/seen.ts',
     find: 'stamp.time < Math.max(writtenAt, item.removedAt)',
     replace: 'true',
     test: 'src/collection/item/page-loads.test.ts',

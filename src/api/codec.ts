@@ -32,6 +32,8 @@ export interface JsonBounds {
   readonly bytes: number;
   readonly tooLarge: () => Error;
   readonly depth?: { readonly levels: number; readonly tooDeep: () => Error };
+  /** Whether an object's member that is `undefined` is left out, and not refused. */
+  readonly omitsUndefined?: boolean;
 }
 
 const codecAdvice = 'use other values, or another codec';
@@ -57,6 +59,7 @@ function jsonOf(value: unknown, advice: string, bounds?: JsonBounds): string {
   function checked(this: Record<string, unknown>, name: string): unknown {
     // The member itself, not the result of its `toJSON`.
     const member = this[name];
+    if (member === undefined && bounds?.omitsUndefined && !Array.isArray(this)) return undefined;
     while (holders.length > 0 && holders.at(-1) !== this) holders.pop();
     if (typeof member === 'object' && member !== null) holders.push(member);
     bytes += leastBytesOf(member) + (Array.isArray(this) || name === '' ? 0 : name.length + '"":0'.length);

@@ -37,6 +37,7 @@ export type CollectionMethods<T, Input = T> = Pick<
   | 'add'
   | 'remove'
   | 'delete'
+  | 'beginStep'
   | 'undo'
   | 'redo'
   | 'newId'
@@ -124,11 +125,15 @@ export class CollectionUse implements CollectionUser {
     delete: (id) => this.#edit(id, (collection) => collection.delete(id)),
     add: (...args) => this.#editWith(args, (collection, copy) => collection.add(...copy)),
     remove: (...args) => this.#editWith(args, (collection, copy) => collection.remove(...copy)),
+    beginStep: () => this.#opened()?.beginStep() ?? (() => undefined),
     undo: () => this.#edit(undefined, (collection) => collection.undo()),
     redo: () => this.#edit(undefined, (collection) => collection.redo()),
     conflicts: (id) => this.#opened()?.conflicts(id) ?? {},
     newId: () => this.#opened()?.newId() ?? newId(),
   };
+
+  readonly peekConflicts: CollectionMethods<unknown, Fields>['conflicts'] = (id) =>
+    this.#opened()?.peekConflicts(id) ?? {};
 
   #opened(): SharedCollection['collection'] {
     return this.#latest.#find()?.collection;

@@ -7,16 +7,19 @@ import { isSame } from './same.ts';
 
 export class ConflictsReader<Answer> {
   readonly #ask: (id: string) => Answer;
+  readonly #peek: (id: string) => Answer;
   /** The first answer of the present function for each id. */
   readonly #answers = new Map<string, Answer>();
   #read = this.#newFunction();
 
-  constructor(ask: (id: string) => Answer) {
+  /** `peek` gives the same answers as `ask`, and does not count as the application's reading ([COLL-6]). */
+  constructor(ask: (id: string) => Answer, peek: (id: string) => Answer) {
     this.#ask = ask;
+    this.#peek = peek;
   }
 
   now(): (id: string) => Answer {
-    if ([...this.#answers].every(([id, answer]) => isSame(answer, this.#ask(id)))) return this.#read;
+    if ([...this.#answers].every(([id, answer]) => isSame(answer, this.#peek(id)))) return this.#read;
     this.#answers.clear();
     this.#read = this.#newFunction();
     return this.#read;

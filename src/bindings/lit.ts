@@ -284,7 +284,7 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
   }
 
   /** As `Collection.set`. */
-  readonly set: CollectionMethods<T, Input>['set'] = (id, item) => this.#methods.set(id, item);
+  readonly set: CollectionMethods<T, Input>['set'] = (...args) => this.#methods.set(...args);
 
   /** As `Collection.patch`. */
   readonly patch: CollectionMethods<T, Input>['patch'] = (...args) => this.#methods.patch(...args);
@@ -306,6 +306,9 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
 
   /** As `Collection.remove`. */
   readonly remove: CollectionMethods<T, Input>['remove'] = (...args) => this.#methods.remove(...args);
+
+  /** As `Collection.beginStep`. */
+  readonly beginStep: CollectionMethods<T, Input>['beginStep'] = () => this.#methods.beginStep();
 
   /** As `Collection.undo`. */
   readonly undo: CollectionMethods<T, Input>['undo'] = () => this.#methods.undo();

@@ -335,7 +335,7 @@ test('[BIND-13] `conflicts` is another function when its answer changes, and onl
 
   // A set that could not see the item leaves a conflict.
   await render(using(() => useEarlySet(opening)).component, {});
-  await until(() => expect(now().memoized).toEqual({ title: ['mine'] }));
+  await until(() => expect(now().memoized).toEqual({ title: ['default'] }));
   await act(() => now().patch('a', { title: 'ours' }));
   expect(now().memoized).toEqual({});
 });

@@ -253,7 +253,7 @@ test('[BIND-8] a component has seeds, sets, undo and redo', async () => {
   expect(now().items.get('a')?.tags).toEqual(['green']);
 });
 
-test('[COLL-20] a set from before the opening keeps the values that the component could not see', async () => {
+test('[COLL-47] a set from before the opening replaces nothing, and its values are conflicts', async () => {
   const { other: store } = await room();
   const first = using(() => useCollection(store, 'todo/'));
   await render(first.component, {});
@@ -264,8 +264,8 @@ test('[COLL-20] a set from before the opening keeps the values that the componen
     useEffect(() => void set('a', { title: 'default' }), [set]);
   });
   await render(late.component, {});
-  await until(() => expect(first.now().conflicts('a')).toEqual({ title: ['mine'] }));
-  expect(first.now().items.get('a')).toEqual({ title: 'default', owner: 'Ada' });
+  await until(() => expect(first.now().conflicts('a')).toEqual({ title: ['default'] }));
+  expect(first.now().items.get('a')).toEqual({ title: 'mine', owner: 'Ada' });
 });
 
 test('[COLL-21] a bound text field keeps what the user types, and one undo takes it back', async () => {

@@ -97,7 +97,7 @@ export function useCollection(
     use.options = options;
   });
   const now = useSyncExternalStore(use.follow, use.now, () => notOpen);
-  const conflicts = useMemo(() => new ConflictsReader(use.methods.conflicts), [use]);
+  const conflicts = useMemo(() => new ConflictsReader(use.methods.conflicts, use.peekConflicts), [use]);
   return { ...now, ...useKept(use, use.methods), conflicts: conflicts.now() };
 }
 

@@ -23,7 +23,7 @@ export interface CollectionOptions<T, Input = unknown> {
   migrate?: { migrate(item: Record<string, unknown>): object }['migrate'] | undefined;
   /** The version of your application, a whole number. Default: 1. */
   version?: number | undefined;
-  /** Declares in the room that pages with a lower `version` are outdated. They then refuse edits with an OutdatedError ([COLL-18]). */
+  /** Declares in the room that pages with a lower `version` are outdated. They then refuse edits with an OutdatedError ([COLL-18]). Default: `version`. */
   minVersion?: number | undefined;
   /**
    * Default false: the opening rejects if the prefix ends in a letter or digit, or overlaps that of an open collection without this
@@ -39,6 +39,15 @@ export interface EditOptions<Input> {
    * exists on another device, it keeps its values, and gets only the edit. The schema checks the edited item, not this one.
    */
   initial?: Input | undefined;
+}
+
+/** The options of `set`. */
+export interface SetOptions<T> {
+  /**
+   * The item from which the new one was made, such as the one that a form was filled with ([COLL-49]). Only fields that differ from it are
+   * written. If another tab has changed such a field since, its value stays as a conflict. What you have saved is the next base.
+   */
+  base?: T | undefined;
 }
 
 /** A collection at one moment. It never changes, and its items are frozen. */
@@ -86,6 +95,7 @@ export type NumberField<T> = { [K in keyof T]-?: number extends T[K] ? K : never
  *
  * Each edit shows at once, and resolves with the receipt of its put ([COLL-3]). If it fails, it is taken back and rejects ([COLL-4]):
  * like `Store.put`, with a TypeError for a value that JSON cannot represent, and with an InvalidItemError if the schema refuses the item.
+ * An object's member that is `undefined` is left out, as in JSON.
  */
 export interface Collection<T, Input = T> extends AsyncDisposable {
   /** The present state. It is the same object until something changes. */
@@ -98,15 +108,15 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   newId(): string;
   /**
    * Creates the item, or replaces what the tab shows of it. Only fields that differ are written, so concurrent changes of other fields stay
-   * ([COLL-5]). So do fields that the tab does not show ([COLL-20]). For initial data, use `seed`.
+   * ([COLL-5]). So do fields that the tab does not show ([COLL-20]). If the item exists already on another device, that one wins, and the
+   * values of this set are conflicts ([COLL-47]). For initial data, use `seed`.
    *
-   * If no field differs, nothing is written, so a concurrent delete stays ([COLL-32]). The receipt then has no `durable` copies.
-   * A set that confirms a seed is written in any case.
+   * If no field differs, nothing is written ([COLL-32]). The receipt then has no `durable` copies.
    */
-  set(id: string, item: Input): Promise<Receipt>;
+  set(id: string, item: Input, options?: SetOptions<T | Input>): Promise<Receipt>;
   /**
-   * Writes these fields, and keeps the others. An object in a field is replaced as a whole. So is an array, unless the edit only adds
-   * or only removes distinct strings, objects or arrays: that merges like `add` and `remove` ([COLL-35]).
+   * Writes these fields, and keeps the others. An object or an array in a field is replaced as a whole. Only an array with exactly one more
+   * element at its end is an append, which merges with other changes of the array ([COLL-35]).
    *
    * If the tab does not have the item, the edit creates it from `initial`. Without that option, the collection reads the item first, and
    * rejects with a MissingItemError if there is none ([COLL-8]).
@@ -127,11 +137,12 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   delete(id: string): Promise<Receipt>;
   /**
    * Writes initial data, which loses against every edit and delete of the item ([COLL-14]). Call it at each start, also offline. It shows
-   * at once. Resolves with undefined if the item was written or deleted before, and the list then shows that.
+   * at once, and is stored with an edit, or if a read finds nothing. Resolves with undefined if the item was written or deleted before, and
+   * the list then shows that.
    */
   seed(id: string, item: Input): Promise<Receipt | undefined>;
   /**
-   * Adds an element to an array, unless it has an equal one. The array then is a set, which keeps the additions of all tabs ([COLL-15]).
+   * Adds an element to an array, unless it has an equal one. The additions of all tabs stay ([COLL-15]).
    * A missing field counts as empty, or as the schema's default. Needs an item, like `patch`.
    */
   add<Field extends ArrayField<Input>>(
@@ -140,13 +151,18 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
     value: ElementOf<Input[Field]>,
     options?: EditOptions<Input>,
   ): Promise<Receipt>;
-  /** Removes an element from a set. If another tab adds it concurrently, it stays. Needs an item, like `patch`. */
+  /** Removes each copy of an element from an array. If another tab adds it concurrently, it stays. Needs an item, like `patch`. */
   remove<Field extends ArrayField<Input>>(
     id: string,
     field: Field,
     value: ElementOf<Input[Field]>,
     options?: EditOptions<Input>,
   ): Promise<Receipt>;
+  /**
+   * Makes one undo step of all edits until the returned function is called, such as those of a drag ([COLL-16]). A second call ends the step
+   * of the first.
+   */
+  beginStep(): () => void;
   /**
    * Takes back the last step of this collection, and leaves the edits of other tabs alone ([COLL-16]). Edits without an `await` between
    * them are one step, and so is the typing in one form control. Resolves with whether anything has changed, and rejects like an edit.
@@ -155,8 +171,8 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   /** Takes back the last `undo`, unless an edit has followed it. */
   redo(): Promise<boolean>;
   /**
-   * For each field that was written concurrently: the values that were not chosen, latest first ([COLL-6]). A patch of the field ends
-   * the conflict. When the result changes, there is a new snapshot.
+   * For each field that was written concurrently: the values that have lost ([COLL-6]). They stay until a tab that has got them from this
+   * method writes the field, or until `unset` or `delete`. When the result changes, there is a new snapshot.
    */
   conflicts(id: string): { readonly [K in keyof Input]?: readonly Input[K][] };
   /**

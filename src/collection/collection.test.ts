@@ -272,7 +272,7 @@ test.each(['collection', 'store', 'leave'] as const)('[COLL-12] closing sends th
   await expect(todos.set('3', tea)).rejects.toThrow(ClosedError);
 });
 
-test('[COLL-6] a set of an item that has not loaded keeps its fields, and its values as conflicts', async () => {
+test('[COLL-47] a set of an item that has not loaded replaces nothing, and its values are conflicts', async () => {
   const { a, b } = await ring(3);
   const first = await todosOf(a);
   await within(first.set('1', { ...tea, tags: [] }));
@@ -283,8 +283,8 @@ test('[COLL-6] a set of an item that has not loaded keeps its fields, and its va
     void todos.set('1', { ...tea, title: 'rum' });
   };
   await within(script());
-  await until(() => first.get('1')?.title === 'rum');
-  expect([first.get('1'), first.conflicts('1')]).toEqual([{ ...tea, title: 'rum', tags: [] }, { title: ['tea'] }]);
+  await until(() => first.snapshot().conflicted.length > 0);
+  expect([first.get('1'), first.conflicts('1')]).toEqual([{ ...tea, tags: [] }, { title: ['rum'] }]);
 });
 
 test('[COLL-13] one collection too many is refused, and opens when another has closed', async () => {
@@ -327,7 +327,8 @@ test('[COLL-11] wrong arguments are refused with their cause, and change nothing
   for (const item of [null, [], 'tea', new Map(), { at: new Date() }, { n: Number.NaN }, { n: 1n }, circle])
     await expect(call('set', '1', item)).rejects.toThrow(TypeError);
   await expect(call('patch', '1', { at: new Date() })).rejects.toThrow('a Date (at "at"): use text, finite numbers');
-  await expect(call('patch', '1', { tags: undefined })).rejects.toThrow('remove it with unset()');
+  await expect(call('patch', '1', { tags: [undefined] })).rejects.toThrow('cannot represent undefined');
+  await expect(call('set', '1', tea, { initial: tea })).rejects.toThrow('pass { base: item }');
   for (const by of ['1', Number.NaN, 1e300])
     await expect(call('increment', '1', 'likes', by)).rejects.toThrow('amount');
   await expect(call('increment', '1', 'title')).rejects.toThrow('is no number');
@@ -349,4 +350,11 @@ test('[COLL-9] the openings of a collection on one storage have one share of a c
   const { values } = await within(a.bytes.get('todo/one'));
   const counter = readItem(values.map((value) => new TextDecoder().decode(value)))?.counters.get('likes');
   expect(counter?.shares.map(({ sum }) => sum)).toEqual([3, 2]);
+});
+
+test('[COLL-11] a member that is undefined is left out, at any depth', async () => {
+  const shapes = await within(openCollection((await ring(1)).a, 'shape/'));
+  await within(shapes.set('box', { x: 1, link: undefined, style: { fill: undefined } }));
+  await within(shapes.patch('box', { x: undefined, y: 2 }));
+  expect(shapes.get('box')).toStrictEqual({ x: 1, style: {}, y: 2 });
 });

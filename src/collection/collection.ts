@@ -19,8 +19,8 @@ import { attachmentsOf, itemConflictsOf } from '../store/internals.ts';
 import type { Call, CallKind } from '../store/requests/write-order.ts';
 import type { Writes } from '../store/requests/writes.ts';
 import { checkKey } from '../store/validation.ts';
-import type { Collection, CollectionOptions, CollectionSnapshot, EditOptions } from './api.ts';
-import { type Edit, kindOf, needsItem } from './editing/edit.ts';
+import type { Collection, CollectionOptions, CollectionSnapshot, EditOptions, SetOptions } from './api.ts';
+import { type Edit, kindOf, needsItem, writtenBy } from './editing/edit.ts';
 import {
   elementEditOf,
   incrementOf,
@@ -34,10 +34,10 @@ import {
 import { type Direction, History, type Step } from './editing/history.ts';
 import { type Change, CollectionModel, checkPending } from './editing/model.ts';
 import { laterId, newIdAfter } from './editing/new-id.ts';
-import { type StoredItem, storedItemOf } from './editing/stored-item.ts';
 import { inverseOf } from './editing/undo.ts';
 import type { InvalidItemError } from './errors.ts';
 import { minVersionId } from './item/markers.ts';
+import { deviceOf } from './item/stamp.ts';
 import { type Fields, fieldOf, isSameJson } from './json.ts';
 import { ConflictList, type Conflicts } from './list/conflict-list.ts';
 import { consoleReport } from './list/console-report.ts';
@@ -48,8 +48,8 @@ import { UnsyncedIds } from './list/unsynced-ids.ts';
 import { CollectionDriver } from './requests/driver.ts';
 import { MarkerWriter } from './requests/marker-writer.ts';
 import { type Outcome, type PendingEdit, PendingEdits } from './requests/pending-edits.ts';
-import { isFirstSeed } from './requests/seeds.ts';
-import { ItemLens } from './schema/item-lens.ts';
+import { Seeds } from './requests/seeds.ts';
+import { ItemLens, type Plan } from './schema/item-lens.ts';
 import { andThen, type Eventually } from './schema/schema.ts';
 import { beforeUnload, type CollectionStore, deviceNameOf, followSurroundings, newEditorOf } from './surroundings.ts';
 
@@ -75,11 +75,10 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #subscribers = new Subscribers(() => this.snapshot());
   readonly #ender = new AbortController();
   readonly #pending: PendingEdits;
-  readonly #conflicts = new ConflictList();
+  readonly #conflicts = new ConflictList((id) => this.#driver.model.losersOf(id));
   readonly #forElements: ItemConflicts;
   readonly #device: string;
-  /** By id, the seeds that this tab has written, until it knows whether the room has the item. */
-  readonly #seeding = new Map<string, Call>();
+  readonly #seeds: Seeds;
   #status: CollectionSnapshot<T>['status'] = 'loading';
   readonly #nodeHasCopy: () => boolean;
   #hasCopy: boolean;
@@ -133,12 +132,9 @@ export class LiveCollection<T> implements Collection<T, Fields> {
         };
       },
       ended: () => this.#subscribers.announceSoon(),
-      failed: ({ id, call, promise }, error) => {
-        if (this.#seeding.get(id) === call) this.#seeding.delete(id);
-        this.#reportFailure(promise, error, id);
-      },
+      failed: ({ id, promise, isInner }, error) => isInner || this.#reportFailure(promise, error, id),
     });
-    const model = new CollectionModel<Call>(prefix, newEditorOf(store));
+    const model = new CollectionModel<Call>(prefix, newEditorOf(store), options.migrate);
     this.#driver = new CollectionDriver(bytes, prefix, model, this.#writes, {
       succeeded: (call, receipt) => this.#pending.succeed(call, receipt),
       failed: (call, error) => this.#pending.fail(call, error),
@@ -148,7 +144,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       siblingLeftOut: (error, id) => this.#report(error, id),
       unchanged: (key, context) => ({ ...attachments.receiptOfStored(key), context }),
     });
-    this.#lens = new ItemLens(model, options.schema, options.migrate);
+    this.#lens = new ItemLens(model, options.schema);
     this.#list = new ItemList(this.#lens, {
       // The application hears of it once the whole change is in the list.
       invalid: (error) => queueMicrotask(() => this.#report(error, error.id)),
@@ -157,6 +153,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     this.#markers = new MarkerWriter(upkeepOf(store), prefix, model.storedItems, options, (error, id) => {
       if (this.#closedBy === undefined) this.#report(error, id);
     });
+    this.#seeds = new Seeds(this.#driver, this.#markers);
     this.#typed = new TypedField(
       (id) => this.#list.get(id),
       this.#ender.signal,
@@ -181,20 +178,26 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       refusesOverlaps: () => this.#closedBy === undefined && isExclusive(),
       snapshot: this.snapshot,
       invalid: this.invalid,
-      conflicts: (id) => this.#conflicts.valuesOf(id),
+      conflicts: this.peekConflicts,
       conflictsOf: (id) =>
         Array.from(this.#conflicts.losersOf(id), ([field, losers]) => ({
           collection: open,
           id,
           field,
-          winner: fieldOf(this.#lens.input(id) ?? {}, field),
-          losers,
-          keep: (value) => this.#edit(id, () => ({ kind: 'patch', fields: { [field]: value } })),
+          winner: fieldOf(this.#driver.model.items.get(id) ?? {}, field),
+          losers: losers.map(({ value, origin }) => ({ value, isOwn: deviceOf(origin.editor) === this.#device })),
+          keep: (value) =>
+            this.#edit(id, () => ({
+              ...inspectorPatchOf({ [field]: value }),
+              read: { [field]: losers.map((loser) => loser.value) },
+            })),
         })),
-      input: (id) => this.#lens.input(id),
+      input: (id) => this.#driver.model.items.get(id),
       siblings: (id) => this.#driver.model.rehearse(id),
-      set: (id, item) => this.#edit(id, () => setOf(item)),
-      patch: (id, fields) => this.#edit(id, () => inspectorPatchOf(fields)),
+      // The person who edits sees the conflicts.
+      set: (id, item) => this.#edit(id, () => ({ ...setOf(item), read: this.#conflicts.valuesOf(id) })),
+      patch: (id, fields) =>
+        this.#edit(id, () => ({ ...inspectorPatchOf(fields), read: this.#conflicts.valuesOf(id) })),
       delete: this.delete,
     };
     all.add(open);
@@ -257,66 +260,55 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     return this.#latestId;
   }
 
-  set(id: string, item: Fields): Promise<Receipt> {
-    return this.#edit(id, () => setOf(item));
+  set(id: string, item: Fields, options?: SetOptions<unknown>): Promise<Receipt> {
+    return this.#edit(id, () => setOf(item, options));
   }
 
-  /** For the bindings: a set that a component has called before it could see any item. */
-  setUnseen(id: string, item: Fields): Promise<Receipt> {
-    return this.#edit(id, () => ({ ...setOf(item), isBlind: true }));
-  }
-
-  seed(id: string, item: Fields): Promise<Receipt | undefined> {
-    const { model } = this.#driver;
-    return this.#call(id, () => {
-      const edit = seedOf(item);
-      this.#markers.seeded(id);
-      const turn: Turn = (pending) => {
-        const isKnown = model.items.has(id) || model.storedItems.has(id) || model.hasEdits(id);
-        if (isKnown || this.#markers.outdated) return this.#pending.succeed(pending.call, undefined);
-        this.#checkSeed(pending);
-        return this.#write(pending, edit);
-      };
-      // After a delete, a seed writes nothing, so it has no reason to pass other edits.
-      return { kind: this.#writes.hasDelete(this.#prefix + id) ? 'change' : 'value', turn };
+  /** For the bindings: a set that a component has called before it could see any item. It is a creation ([COLL-47]). */
+  setUnseen(id: string, item: Fields, options?: SetOptions<unknown>): Promise<Receipt> {
+    return this.#edit(id, () => {
+      const edit = setOf(item, options);
+      return edit.base || this.#driver.model.hasChanges(id) ? edit : { ...edit, creates: true };
     });
   }
 
-  /**
-   * A seed is written at once, and a read finds out meanwhile whether the key was ever written. If so, the seed resolves with undefined, when
-   * the list shows what has won against it. The read may fail, since the watch brings the same news later.
-   */
-  #checkSeed(pending: PendingEdit): void {
+  seed(id: string, item: Fields): Promise<Receipt | undefined> {
+    return this.#call(id, () => {
+      const edit = seedOf(item);
+      // After a delete, a seed writes nothing, so it has no reason to pass other edits.
+      const kind = this.#writes.hasDelete(this.#prefix + id) ? 'change' : 'value';
+      return { kind, turn: (pending) => this.#showSeed(pending, edit) };
+    });
+  }
+
+  /** The seed's call leaves its line as soon as the seed shows. If the seed needs a put, that is a call of its own. */
+  #showSeed(pending: PendingEdit, given: Edit): Eventually<void> {
     const { id, call } = pending;
-    const key = this.#prefix + id;
-    const reading = this.#driver.read(id).catch(() => undefined);
-    this.#markers.wroteSeed(id);
-    const calledAt = Date.now();
-    const check = async (receipt: Receipt): Promise<Outcome> => {
-      const versions = await reading;
-      if (!versions) return receipt;
-      const isFirstIn = (stored?: StoredItem): boolean =>
-        !stored || isFirstSeed(key, stored, receipt.context, calledAt);
-      if (isFirstIn(storedItemOf(key, versions))) {
-        if (versions.quorum === 'met' || this.#driver.status !== 'loading') return receipt;
-        // The read has not waited for slow nodes, which may yet bring the item.
-        const isFirst = (): boolean => isFirstIn(this.#driver.model.storedItems.get(id));
-        await this.#driver.whileLoading(isFirst);
-        return isFirst() ? receipt : undefined;
-      }
-      await this.#markers.read(id, versions);
-      if (versions.values.length > 0) await this.#driver.catchUp(id, versions);
-      return undefined;
-    };
-    this.#seeding.set(id, call);
-    pending.finish = (receipt) => check(receipt).finally(() => this.#seeding.delete(id));
-    // A read-only store or a full disk refuses the put, which the room may not have needed.
-    pending.recover = async (error) => {
-      const versions = await reading;
-      if (!versions?.values.length) throw error;
-      await this.#driver.catchUp(id, versions);
-      return undefined;
-    };
+    const { model } = this.#driver;
+    const isNeedless = (): boolean =>
+      model.items.has(id) || !model.isUnknown(id) || this.#markers.outdated !== undefined;
+    if (isNeedless()) {
+      if (!model.hasEdits(id)) void this.#markers.markIfDeleted(id);
+      return this.#pending.succeed(call, undefined);
+    }
+    return andThen(this.#lens.plan(id, given, undefined), ({ edit, valid }) => {
+      if (edit.kind !== 'seed' || isNeedless()) return this.#pending.succeed(call, undefined);
+      const put = (seed: Edit): Promise<Outcome> => {
+        const inner = this.#pending.add(id, this.#writes.begin(call.key, 'change', this.#driver));
+        inner.isInner = true;
+        this.#writes.inTurn(inner.call, () =>
+          this.#run(inner, () => this.#driver.edit(id, seed, inner.call).release()),
+        );
+        return inner.promise;
+      };
+      this.#seeds.show(id, edit, put).then(
+        (outcome) => this.#pending.succeed(call, outcome),
+        (error: unknown) => this.#pending.fail(call, error),
+      );
+      this.#publish(id, valid);
+      this.#pending.shown(call);
+      this.#writes.skip(call);
+    });
   }
 
   patch(id: string, fields: Partial<Fields>, options?: EditOptions<Fields>): Promise<Receipt> {
@@ -339,6 +331,10 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     return this.#edit(id, () => withOptions(elementEditOf('remove', field, value), options));
   }
 
+  beginStep(): () => void {
+    return this.#history.begin();
+  }
+
   undo(): Promise<boolean> {
     return this.#travel('undo', 'redo');
   }
@@ -352,6 +348,11 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   }
 
   conflicts(id: string): Conflicts {
+    return this.#conflicts.read(id);
+  }
+
+  /** For the bindings: `conflicts` without the application's reading ([COLL-6]). */
+  peekConflicts(id: string): Conflicts {
     return this.#conflicts.valuesOf(id);
   }
 
@@ -383,6 +384,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
 
   /** Sends the edits made so far without pauses. Resolves when they have ended; undefined if there are none. */
   #flush(): Promise<unknown> | undefined {
+    this.#seeds.hurry();
     const ended = this.#pending.whenEnded();
     if (ended) this.#writes.hurryUntil(ended);
     return ended;
@@ -393,7 +395,9 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const edited = this.#call(id, () => {
       if (this.#markers.outdated) throw this.#markers.outdated;
       let edit = given();
-      if (this.#isShared(id)) edit = { ...edit, isShared: true };
+      const read = this.#conflicts.readOf(id);
+      if (read) edit = { read, ...edit };
+      let hasAsked = false;
       const typing = this.#typed.note(id, edit);
       const step = this.#history.stepFor(typing);
       const record: Recorder = (change) => {
@@ -404,21 +408,20 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       const turn: Turn = (pending) => {
         const { initial } = pending.call;
         if (initial) edit = { ...edit, initial: initial as Fields };
-        if (this.#seeding.has(id) || (initial && !model.storedItems.has(id))) edit = { ...edit, isAssumed: true };
         // If this tab's own edits have removed the item, other nodes cannot know better.
-        if (!needsItem(edit) || model.items.has(id) || model.hasEdits(id)) return this.#write(pending, edit, record);
-        edit = { ...edit, isBlind: true };
+        // A removal takes only what it has seen, so a seed that passes it is no answer ([COLL-34]).
+        const isAtHand =
+          hasAsked && (edit.kind === 'remove' || edit.kind === 'unset')
+            ? !model.isUnknown(id)
+            : model.items.has(id) || model.hasEdits(id);
+        if (!needsItem(edit) || isAtHand) return this.#write(pending, edit, record);
+        hasAsked = true;
+        if (edit.kind === 'patch') edit = { ...edit, overtakes: writtenBy(edit) };
         this.#afterFinding(pending, () => this.#write(pending, edit, record));
       };
       return { kind: kindOf(edit), turn, initial: edit.initial };
     });
     return edited as Promise<Receipt>;
-  }
-
-  /** Ask before the edit begins, which makes its item unsynced. */
-  #isShared(id: string): boolean {
-    const { model, status } = this.#driver;
-    return status === 'live' && model.items.has(id) && !this.#seeding.has(id) && !this.#unsynced.has(id);
   }
 
   /** Asks the other nodes for an item that the tab lacks. If a later value passes the edit meanwhile, their answer no longer counts ([COLL-34]). */
@@ -427,7 +430,11 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     if (!this.#writes.ask(call)) return;
     this.#driver.find(id).then(
       () => this.#writes.answered(call) && this.#run(pending, write),
-      (error: unknown) => this.#writes.answered(call) && this.#pending.fail(call, error),
+      (error: unknown) => {
+        if (!this.#writes.answered(call)) return;
+        if (this.#closedBy === undefined && this.#driver.model.items.has(id)) this.#run(pending, write);
+        else this.#pending.fail(call, error);
+      },
     );
   }
 
@@ -499,21 +506,25 @@ export class LiveCollection<T> implements Collection<T, Fields> {
 
   #write(pending: PendingEdit, given: Edit, record?: Recorder): Eventually<void> {
     const { id, call } = pending;
-    const item = given.kind === 'set' && given.isBlind ? undefined : this.#list.get(id);
-    return andThen(this.#lens.plan(id, given, item), ({ edit, valid }) => {
+    return andThen(this.#lens.plan(id, given, this.#list.get(id)), ({ edit, valid }) => {
       const { change, release } = this.#driver.edit(id, edit, call);
       // An edit with `initial` passes only changes that a delete has followed.
       if (given.kind === 'set' || given.initial) pending.replaced = this.#writes.replace(call);
       if (edit.kind === 'delete') pending.finish = (receipt) => this.#deleted(call.key, change, receipt);
-      // While an asynchronous schema was at work, another tab may have changed the item.
-      const shown = this.#driver.model.items.get(id);
-      if (valid && isSameJson(shown, valid.fields)) this.#list.update(id, shown, { item: valid.item });
-      this.#driver.publish();
+      if (change.before !== change.after) this.#seeds.edited(id, pending.promise);
+      this.#publish(id, valid);
       pending.forget = record?.(change);
       for (const each of [call, ...(pending.replaced ?? [])]) this.#pending.shown(each);
       // The next edit of the item has its turn within this call.
       release();
     });
+  }
+
+  /** `valid`: the result of the edit's check. While an asynchronous schema was at work, another tab may have changed the item. */
+  #publish(id: string, valid: Plan<T>['valid']): void {
+    const shown = this.#driver.model.items.get(id);
+    if (valid && isSameJson(shown, valid.fields)) this.#list.update(id, shown, { item: valid.item });
+    this.#driver.publish();
   }
 
   #deleted(key: string, { saw }: Change, receipt: Receipt): Receipt {
@@ -532,7 +543,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     let hasConflicts = false;
     for (const id of ids) {
       this.#list.update(id, model.unreadable.has(id) ? 'unreadable' : model.items.get(id));
-      if (this.#conflicts.update(id, this.#lens.losers(id, this.#device))) hasConflicts = true;
+      if (this.#conflicts.changed(id, model.isContested(id))) hasConflicts = true;
       this.#markers.changed(id);
       this.#latestId = laterId(this.#latestId, id);
     }

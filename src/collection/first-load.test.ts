@@ -69,3 +69,17 @@ test('[COLL-36] stores in memory load a list while a fake clock stands still', a
   const todos = await openCollection<Todo>(await open(hub), 'todo/');
   expect(todos.get('1')).toEqual(tea);
 });
+
+test('[COLL-36] a store waits `firstLoadMs` in all, however many lists it opens', async () => {
+  const store = await firstVisit(5000);
+  const opened = vi.fn();
+  const openAll = async () => {
+    await Promise.all(['a/', 'b/'].map((prefix) => openCollection(store, prefix)));
+    for (let list = 0; list < 10; list++) await openCollection(store, `list ${list}/`);
+  };
+  void openAll().then(opened);
+  await vi.advanceTimersByTimeAsync(collectionLimits.firstLoadMs - 1);
+  expect(opened).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(50);
+  expect(opened).toHaveBeenCalled();
+});

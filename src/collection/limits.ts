@@ -4,8 +4,6 @@ export const collectionLimits = {
   items: 50_000,
   /** [COLL-13] An item as JSON. The rest of a value's 1 MiB is for its metadata. */
   itemBytes: 1_000_000,
-  /** [COLL-13] The part of a value that an item with a set may not grow into, so that its other edits have room for their metadata. */
-  setReserveBytes: 8192,
   /** [COLL-13] All items as JSON. Above it, no item may grow. The rest of a prefix watch's 128 MiB is for metadata and siblings. */
   bytes: 100_000_000,
   /** [COLL-13] Fields at the top level of an item. */
@@ -16,10 +14,8 @@ export const collectionLimits = {
   pendingEdits: 50_000,
   /** [COLL-2] How long an opening waits for a failing disk, and an edit for an item that is on its way. */
   diskMs: 5000,
-  /** [COLL-36] How long an opening waits for the other nodes, if the device has no copy of the list. */
+  /** [COLL-36] How long the openings of a store wait for the other nodes in all, if the device has no copy of their lists. */
   firstLoadMs: 1000,
-  /** [COLL-14] A tab that finds its seed among so many replaces them by their merge. */
-  seeds: 8,
   /** [COLL-16] The steps that undo can take back. */
   undoSteps: 200,
   /** [COLL-22] A time that is further ahead of this tab's clock counts as wrong. */
@@ -28,8 +24,11 @@ export const collectionLimits = {
   putAttempts: 3,
   /** [COLL-9] The editors that an item remembers, beside those whose values it has. */
   editors: 32,
-  /** [COLL-9] The concurrent values that a field keeps, with the chosen one. */
-  valuesOfField: 9,
+  /** [COLL-9] The conflicts that a field keeps. */
+  conflicts: 8,
+  /** [COLL-9] The removed elements that a field remembers, and the removed fields that an item remembers. */
+  removals: 32,
+  unsets: 32,
   /** [COLL-30] The devices of whose forgotten editors an item keeps a horizon. */
   devices: 100,
   /** [COLL-9] The most shares of a counter. They take about a quarter of the largest value. */

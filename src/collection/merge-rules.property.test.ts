@@ -131,10 +131,11 @@ const actions: Record<string, Action> = {
   rename: (shown, number) => [set({ ...shown, name: `n${number}` }), { name: `n${number}` }],
   recount: (_, number) => [patch({ quantity: 1000 * number }), { recount: 1000 * number }],
   appendBySet: (shown, number) => [set({ ...shown, photos: [...shown.photos, `p${number}`] }), { photo: `p${number}` }],
-  drop: ({ photos: [first, ...photos] }) => (first ? [patch({ photos }), { droppedPhoto: first }] : undefined),
+  drop: ({ photos: [first] }) =>
+    first ? [{ kind: 'remove', field: 'photos', value: first }, { droppedPhoto: first }] : undefined,
   reorder(shown) {
     const columns = Object.fromEntries(Object.entries(shown.columns).reverse());
-    return [set({ ...shown, columns }), { columns }];
+    return [patch({ columns }), { columns }];
   },
 };
 
@@ -171,7 +172,7 @@ function play(start: Start, steps: readonly Step[]): number {
     const hasFirst = start === 'initial' || [...own.calls].some((call) => call.number < 0);
     if (own.page.item && !shown) {
       invalidMerges += 1;
-      expect(() => own.page.plan(patch({ name: 'refused' }))).toThrow('the edit was refused');
+      expect(() => own.page.plan(increment('stock', -2))).toThrow('the edit was refused');
       const by = -Number(own.page.item.stock);
       own.call(number, increment('stock', by), { stock: by });
     } else if (action === 'delete') {

@@ -16,7 +16,7 @@ import type { CollectionStore } from './surroundings.ts';
  * Opens the items whose keys begin with `prefix`, as a list that follows all changes and works offline. The key of an item is the prefix
  * and its id. The store may have any codec. Its node holds the prefix from then on, as after `holdPrefix`. Resolves with the items
  * on that node's disk ([COLL-2]). If that disk fails, it resolves without them after 5 s, with the status `loading`. A device that has no
- * copy of the list first waits for the other nodes within reach: until the status is no longer `loading`, and at most 1 s ([COLL-36]).
+ * copy of the list first waits for the other nodes within reach: until the status is no longer `loading`. A store waits 1 s for all its lists ([COLL-36]).
  * A script without a folder waits for the room's items, or rejects with an UnreachableError ([HOST-34]).
  *
  * Rejects with a TypeError or KeyError for wrong arguments, such as a prefix that needs `allowOverlap`, with a ClosedError if the store is
@@ -43,7 +43,7 @@ export async function openCollection(
   return collection;
 }
 
-/** The caller would take an item that has not loaded for a missing one, and might replace it by its defaults ([COLL-36]). */
+/** The caller would take an item that has not loaded for a missing one ([COLL-36]). */
 async function firstLoad(store: CollectionStore, collection: LiveCollection<unknown>): Promise<void> {
   const isLoaded = (): boolean => collection.snapshot().status !== 'loading';
   let unsubscribe = (): void => undefined;
@@ -104,7 +104,7 @@ function checkedOptions(options: CollectionOptions<unknown>): CollectionOptions<
   for (const [name, given] of Object.entries({ onError, migrate }))
     if (given !== undefined && typeof given !== 'function')
       throw new TypeError(`openCollection: ${name} must be a function, not ${describeValue(given)}`);
-  const [version = 1, minVersion = 1] = [optionOf(options, 'version'), optionOf(options, 'minVersion')];
+  const [version = 1, minVersion = version] = [optionOf(options, 'version'), optionOf(options, 'minVersion')];
   checkVersions('openCollection', version, minVersion);
   const allowOverlap = optionOf(options, 'allowOverlap') ?? false;
   if (typeof allowOverlap !== 'boolean')

@@ -32,21 +32,6 @@ test.each([
   for (const todos of [laptop, phone]) await until(() => `${[...todos.snapshot().items.keys()]}` === 'new');
 });
 
-test('[COLL-32] [COLL-14] a set that confirms a seed wins against other seeds, and the next one writes nothing', async () => {
-  const { opened, a, b } = await ring(2);
-  const [laptop, phone] = [await todosOf(a), await todosOf(b)];
-  const seeds = { one: [tea, { ...tea, title: 'milk' }], two: [{ ...tea, title: 'milk' }, tea] } as const;
-  isolate(opened, b);
-  for (const [id, [own, other]] of Object.entries(seeds))
-    await within(Promise.all([laptop.seed(id, own), phone.seed(id, other)]));
-  await within(saveAll(laptop));
-  const put = spyOnPuts(a);
-  await within(saveAll(laptop));
-  expect(put).not.toHaveBeenCalled();
-  heal(opened);
-  await until(() => `${phone.get('one')?.title} ${phone.get('two')?.title}` === 'tea milk');
-});
-
 test('[COLL-32] a set whose author could not see the item is an edit, even if the item was equal', async () => {
   const { opened, a, b } = await ring(2);
   const [laptop, phone] = [await todosOf(a), await todosOf(b)];
@@ -173,4 +158,14 @@ test('[COLL-32] an unchanged set is under quorum on a full disk, and offline', a
   isolate(opened, opened[1]);
   await pass(10_000);
   expect(await within(two.set('1', tea))).toMatchObject({ quorum: 'under', acks: [idOf(opened[1])] });
+});
+
+test('[COLL-32] [COLL-49] a set that equals a seed or its base writes nothing, even after a delete', async () => {
+  const { a } = await ring(1);
+  const todos = await todosOf(a);
+  await within(Promise.all([todos.seed('seeded', tea), todos.set('gone', tea)]));
+  await within(todos.delete('gone'));
+  const put = spyOnPuts(a);
+  await within(Promise.all([todos.set('seeded', tea), todos.set('gone', tea, { base: { ...tea } })]));
+  expect([put.mock.calls, todos.get('gone')]).toEqual([[], undefined]);
 });

@@ -30,8 +30,8 @@ interface Burst {
   readonly pauseMs: number;
 }
 
-function programsOf(ofKeys: readonly string[]): fc.Arbitrary<Burst[]> {
-  const edit = fc.record({ kind: fc.constantFrom(...kinds), key: fc.constantFrom(...ofKeys) });
+function programsOf(ofKeys: readonly string[], ofKinds: readonly Edit['kind'][] = kinds): fc.Arbitrary<Burst[]> {
+  const edit = fc.record({ kind: fc.constantFrom(...ofKinds), key: fc.constantFrom(...ofKeys) });
   const burst = fc.record({
     edits: fc.array(edit, { minLength: 1, maxLength: 4 }),
     pauseMs: fc.constantFrom(0, 1, 20, 150, 600),
@@ -177,7 +177,12 @@ function allowedStates(program: readonly Burst[], { changes }: Model, of: readon
 
 test('[COLL-33] [COLL-45] each commit has whole bursts, and no delete without the writes before it', async () => {
   const commitMs = fc.constantFrom(0, 30, 400, 5000);
-  const property = fc.property(programsOf(keys), anyConnection, commitMs, async (program, connection, ms) => {
+  // A seed waits for its read, so it belongs to no burst.
+  const programs = programsOf(
+    keys,
+    kinds.filter((kind) => kind !== 'seed'),
+  );
+  const property = fc.property(programs, anyConnection, commitMs, async (program, connection, ms) => {
     const device = await troubledDevice(connection, loaded);
     const [model, states] = [new Model(), [] as Items[]];
     const alwaysCertain = new Set(keys);

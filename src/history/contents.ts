@@ -1,6 +1,7 @@
 /** Splits values into parts that can be compared: the fields of an object, the elements of a list, the lines of a cart. */
-import { hasSeen, seenStampsOf } from '../collection/item/item.ts';
+
 import { readFields, readItem } from '../collection/item/item-format.ts';
+import { hasSeen, seenStampsOf } from '../collection/item/seen.ts';
 import * as addWinsMap from '../reconcile/add-wins-map.ts';
 
 export interface Part {

@@ -2,8 +2,9 @@
  * Decides which data a merge has lost. A merging write also makes an edit of its own, so not all that it drops is a loss.
  * Invariant: a sum that was added up, a set's removal and a part that all siblings have are no loss.
  */
-import { type Item, mergeItems, mergesElements, valuesOf } from '../collection/item/item.ts';
-import { compareStamps, isWeak } from '../collection/item/stamp.ts';
+import { fieldIn, shownIn, writesOf } from '../collection/item/field.ts';
+import { type Item, isUsers, mergeItems } from '../collection/item/item.ts';
+import { compareStamps } from '../collection/item/stamp.ts';
 import { isSameJson } from '../collection/json.ts';
 import { hasEditsOf, inAll, inAny, itemOf, lacking, type Part } from './contents.ts';
 import type { VersionNode } from './graph.ts';
@@ -72,8 +73,8 @@ export function conflictsAmong(story: Story, siblings: readonly VersionNode[]): 
     [...item.fields.keys()]
       .filter((name) => hasLost(item, name, merged))
       .flatMap((name): Loss[] => {
-        const [own, winner] = [item, merged].map((each) => each.fields.get(name)?.[0]?.value);
-        const text = `${name}: ${JSON.stringify(valuesOf(item, name)[0])}`;
+        const [own, winner] = [item, merged].map((each) => writesOf(fieldIn(each, name))[0]?.value);
+        const text = `${name}: ${JSON.stringify(shownIn(fieldIn(item, name)))}`;
         if (!isSameJson(own, winner)) return [{ of, text, kind: 'dropped' }];
         return typeof own === 'number' ? [{ of, text, kind: 'rival' }] : [];
       }),
@@ -81,8 +82,7 @@ export function conflictsAmong(story: Story, siblings: readonly VersionNode[]): 
 }
 
 function hasLost(item: Item, name: string, merged: Item): boolean {
-  const [own] = item.fields.get(name) ?? [];
-  const writes = merged.fields.get(name) ?? [];
-  if (!own || isWeak(own.stamp) || mergesElements(writes)) return false;
+  const [[own], writes] = [writesOf(fieldIn(item, name)), writesOf(fieldIn(merged, name))];
+  if (own?.value === undefined || !isUsers(own)) return false;
   return writes.slice(1).some(({ stamp }) => compareStamps(stamp, own.stamp) === 0);
 }

@@ -27,6 +27,7 @@ import { Unreadable } from './edge/unreadable.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
 import { createFilePort } from './extensions/file-port.ts';
 import { createSnapshotPort } from './extensions/snapshot-port.ts';
+import { WaitBudget } from './extensions/wait-budget.ts';
 import { Flushes, flushMs } from './flushes.ts';
 import type { HoldPort } from './internals.ts';
 import type { KeeperCare } from './keeper/keeper-care.ts';
@@ -67,6 +68,7 @@ export class StoreParts {
   readonly #alarmTimes: AlarmTimes;
   readonly #events: Events;
   readonly #flushes: Flushes;
+  readonly #peerWaits = new WaitBudget();
   #holdsEventsBack = false;
 
   // enter-room.ts sets these, in this order.
@@ -151,7 +153,7 @@ export class StoreParts {
       },
       {
         hasCopyOf: (prefix) => this.#hasCopyOf(this.names.storedPrefix(prefix)),
-        awaitPeers: (isDone, ms) => this.driver.until(() => isDone() || !this.#expectsPeers(), ms),
+        awaitPeers: (isDone, ms) => this.#peerWaits.until(this.driver, () => isDone() || !this.#expectsPeers(), ms),
       },
     );
     const keys = this.attachments.unsynced();

@@ -2,9 +2,10 @@
  * An item does not record that an edit has brought it back ([COLL-8]). So the tab that deletes an item notes which writes it had seen, and
  * the inspector compares the item with that note.
  */
-import { emptyItem, hasSeen, type Item, noteSeen, seenStampsOf } from '../../src/collection/item/item.ts';
+import { emptyItem, type Item } from '../../src/collection/item/item.ts';
 import { readItem } from '../../src/collection/item/item-format.ts';
-import { deviceOf, seededStamp, stampIn, stampText } from '../../src/collection/item/stamp.ts';
+import { hasSeen, noteSeen, seenStampsOf } from '../../src/collection/item/seen.ts';
+import { deviceOf, stampIn, stampText } from '../../src/collection/item/stamp.ts';
 import { checksumText } from '../../src/collection/json.ts';
 import * as v from '../../src/wire/validation/valibot.ts';
 
@@ -36,9 +37,7 @@ function deletedBy({ deletions }: Deleter, key: string): Item {
  */
 export function reviversOf(key: string, item: Item, deleter: Deleter, tabs: readonly Deleter[]): string[] {
   const deleted = deletedBy(deleter, key);
-  const isSameItem = [...deleted.seen.keys()].some(
-    (editor) => editor !== seededStamp.editor && !editor.startsWith('==') && item.seen.has(editor),
-  );
+  const isSameItem = seenStampsOf(deleted).some((stamp) => item.seen.has(stamp.editor));
   const unseen = seenStampsOf(item).filter((stamp) => !hasSeen(deleted, stamp));
   const storages = new Set(unseen.flatMap(({ editor }) => deviceOf(editor) ?? []));
   const isUndone = tabs

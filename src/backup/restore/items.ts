@@ -11,7 +11,7 @@ import { ItemWriter } from '../../collection/editing/item-writer.ts';
 import { hasMetadata, isSeedText, readFields } from '../../collection/item/item-format.ts';
 import { minVersionId, minVersionIn, tombstone } from '../../collection/item/markers.ts';
 import { restorerName } from '../../collection/item/stamp.ts';
-import { changedFields } from '../../collection/json.ts';
+import { changedFields, fieldOf } from '../../collection/json.ts';
 import { deviceNameOf } from '../../collection/surroundings.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { randomId } from '../../runtime/random-id.ts';
@@ -48,10 +48,15 @@ export function compareItem(
   const [fields, before] = [readFields(savedTexts), readFields(texts)];
   const isOfCollection = [...savedTexts, ...texts].some(hasMetadata);
   if (!fields || !before || !isOfCollection) return { state: 'changed', values: saved };
-  if (changedFields(fields, before).length === 0) return { state: 'present', values: present };
+  const changes = changedFields(fields, before).map((name) => [name, fieldOf(fields, name)]);
+  if (changes.length === 0) return { state: 'present', values: present };
   // The old metadata would lose in each merge with a sibling that has seen the change.
   const editor = restorerName(deviceNameOf(store), randomId());
-  const { text, errors } = new ItemWriter(key, editor).write(texts, [{ kind: 'set', fields, before }], Date.now());
+  const { text, errors } = new ItemWriter(key, editor).write(
+    texts,
+    [{ kind: 'patch', fields: Object.fromEntries(changes), before }],
+    Date.now(),
+  );
   if (text === undefined) throw errors.get(0);
   return { state: 'changed', values: [utf8Of(text)] };
 }

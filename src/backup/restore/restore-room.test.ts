@@ -536,7 +536,7 @@ test('[BACK-2] a restore takes back a new order of the members of an object', as
   const boards = await within(openCollection<{ columns: Record<string, number> }>(page.store, 'board/'));
   await within(boards.set('one', { columns: { open: 1, done: 2 } }));
   const backup = await backupOf(page);
-  await within(boards.set('one', { columns: { done: 2, open: 1 } }));
+  await within(boards.patch('one', { columns: { done: 2, open: 1 } }));
   expect((await restore(page, backup)).items).toMatchObject({ changed: 1 });
   expect(Object.keys(boards.get('one')?.columns ?? {})).toEqual(['open', 'done']);
 });

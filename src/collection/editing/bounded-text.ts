@@ -1,46 +1,110 @@
-/** Fits an item with its metadata into a value ([COLL-13]). */
+/** Bounds the metadata of an item ([COLL-9]), and fits the item into a value ([COLL-13]). */
 import { utf8Of } from '../../core/basics/utf8.ts';
-import { limits } from '../../core/limits.ts';
-import { forgetCounted } from '../item/count-since.ts';
-import { type Item, isSet, trim } from '../item/item.ts';
+import { limits as storeLimits } from '../../core/limits.ts';
+import { fieldIn, losersOf, shownIn, withoutRemoved, writesOf } from '../item/field.ts';
+import { type Entry, type Item, isAddition, isUsers, isWrite, setEntries } from '../item/item.ts';
 import { textOf } from '../item/item-format.ts';
-import { isConfirmation } from '../item/stamp.ts';
+import { compareStamps } from '../item/stamp.ts';
 import type { Fields } from '../json.ts';
-import { collectionLimits } from '../limits.ts';
-
-export interface Bounded {
-  readonly text: string;
-  /** Whether the tags of the item's sets leave no room to grow. */
-  readonly isFull: boolean;
-}
+import { collectionLimits as limits } from '../limits.ts';
+import { type Author, writeField } from './field-writes.ts';
 
 /** A code unit takes at most three bytes, so most texts need not be encoded to be measured. */
-const fits = (text: string, bytes: number): boolean => 3 * text.length <= bytes || utf8Of(text).length <= bytes;
+const fits = (text: string): boolean =>
+  3 * text.length <= storeLimits.valueBytes || utf8Of(text).length <= storeLimits.valueBytes;
 
-/** If an item is still too large without its checked fields, the writer makes these cuts in order. Without its tags, an array that is no set is one value again. */
-const cuts: readonly ((item: Item) => void)[] = [
-  (item) => trim(item, collectionLimits.valuesOfField),
-  forgetCounted,
-  ({ seen }) => {
-    for (const editor of seen.keys()) if (isConfirmation(editor)) seen.delete(editor);
+const latestFirst = (one: Entry, other: Entry): number => compareStamps(other.stamp, one.stamp);
+
+function changeEntries(item: Item, change: (entry: Entry, name: string) => Entry | []): void {
+  for (const [name, entries] of item.fields)
+    setEntries(
+      item,
+      name,
+      entries.flatMap((entry) => change(entry, name)),
+    );
+}
+
+/** Takes the removed elements out of the written arrays, so that an item may forget a removal. */
+export function applyRemovals(item: Item): void {
+  for (const [name, entries] of item.fields) {
+    if (!entries.some(({ kind }) => kind === 'removal')) continue;
+    const field = fieldIn(item, name);
+    item.fields.set(
+      name,
+      entries.map((entry) =>
+        isWrite(entry) && Array.isArray(entry.value) ? { ...entry, value: withoutRemoved(field, entry.value) } : entry,
+      ),
+    );
+  }
+}
+
+/** Drops the oldest conflicts above `conflictsMax` of a field, its oldest removals, and the oldest unsets with their counters. */
+function trim(item: Item, conflictsMax: number): void {
+  for (const [name, entries] of item.fields) {
+    if (entries.length <= 1 + Math.min(conflictsMax, limits.removals)) continue;
+    const [, ...rivals] = writesOf(fieldIn(item, name));
+    const lost = entries
+      .filter((entry) => entry.kind === 'lost')
+      .sort((one, other) => compareStamps(other.origin, one.origin));
+    const losers = [...rivals.filter(isUsers), ...lost, ...rivals.filter((write) => !isUsers(write))];
+    const removals = entries
+      .filter(({ kind }) => kind === 'removal')
+      .reverse()
+      .sort(latestFirst);
+    const dropped = new Set<Entry>([...losers.slice(conflictsMax), ...removals.slice(limits.removals)]);
+    if (dropped.size > 0)
+      item.fields.set(
+        name,
+        entries.filter((entry) => !dropped.has(entry)),
+      );
+  }
+  if (item.fields.size + item.counters.size <= limits.removedCounters) return;
+  const isUnset = (entry: Entry): boolean => isWrite(entry) && entry.value === undefined;
+  const unsets = [...item.fields].flatMap(([name, all]) =>
+    all.every(isUnset) ? all.slice(0, 1).map((entry) => ({ name, entry })) : [],
+  );
+  unsets.reverse().sort((one, other) => latestFirst(one.entry, other.entry));
+  for (const { name } of unsets.slice(limits.unsets)) item.fields.delete(name);
+  const removed = [...item.counters.keys()].filter((name) => fieldIn(item, name).entries.every(isUnset));
+  for (const name of removed.slice(0, -limits.removedCounters))
+    for (const all of [item.counters, item.fields]) all.delete(name);
+}
+
+/** If an item is too large for a value, the writer makes these cuts in order. Only the last one drops what a user has written. */
+const cuts: readonly ((item: Item, author: Author) => void)[] = [
+  (item) =>
+    changeEntries(item, (entry) => {
+      if (!isWrite(entry)) return entry;
+      const { countedBy: _, ...write } = entry;
+      return write.kind === 'supplied' ? { ...write, value: undefined } : write;
+    }),
+  // An array becomes one written value. Its removals stay, so that their elements do not return.
+  (item, author) => {
+    for (const [name, entries] of item.fields) {
+      const field = fieldIn(item, name);
+      if (!entries.some(isAddition) || writesOf(field)[0]?.kind === 'supplied') continue;
+      writeField(
+        item,
+        name,
+        'edit',
+        shownIn(field),
+        { ...author, saw: ({ kind }) => kind !== 'removal' },
+        losersOf(field),
+      );
+    }
   },
-  ({ fields, tags }) => {
-    for (const [name, writes] of fields) if (!isSet(writes)) tags.delete(name);
-  },
-  (item) => trim(item, 1),
+  (item) => trim(item, 0),
 ];
 
-/** Changes the item. A set loses its tags only if the item cannot be stored otherwise, since its removed elements may then return. */
-export function boundedTextOf(item: Item, checked: Fields | undefined): Bounded {
-  const hasSets = [...item.fields.values()].some(isSet);
-  const room = limits.valueBytes - (hasSets ? collectionLimits.setReserveBytes : 0);
-  let text = '';
+/** Changes the item. `checked`: as in an `Edit`. */
+export function boundedTextOf(item: Item, checked: Fields | undefined, author: Author): string {
+  applyRemovals(item);
+  trim(item, limits.conflicts);
+  let text = textOf(item, checked);
   for (const cut of cuts) {
-    cut(item);
-    text = textOf(item, cut === cuts[0] ? checked : undefined);
-    if (fits(text, room)) return { text, isFull: false };
+    if (fits(text)) break;
+    cut(item, author);
+    text = textOf(item);
   }
-  if (fits(text, limits.valueBytes)) return { text, isFull: true };
-  item.tags.clear();
-  return { text: textOf(item), isFull: hasSets };
+  return text;
 }

@@ -1,179 +1,168 @@
-/** Writes one field of an item. The invariant: a write replaces only the values and tags that its author could see ([COLL-6]). */
-import { withElement, withoutElement } from '../item/arrays.ts';
+/** Writes and changes one field of an item. The invariant: an edit drops only the entries that its author could see ([COLL-6]). */
+import { checksumsOf, elementChecksum, keptOf } from '../item/arrays.ts';
 import { countedIn } from '../item/count-since.ts';
-import { createdAt } from '../item/initial-values.ts';
+import { incremented, noIncrements, totalOf } from '../item/counter.ts';
+import { additionsOf, type Field, fieldIn, type Loser, losersOf, shownIn, writesOf } from '../item/field.ts';
 import {
-  baseOfSet,
-  baseOfValue,
-  hasSeen,
+  type Addition,
+  type Entry,
   type Item,
-  isSet,
-  latestFirst,
-  noteSeen,
-  sharedBaseOf,
-  tagsOf,
-  valuesOf,
-  withoutBase,
+  isAddition,
+  isChange,
+  isUsers,
+  isWrite,
+  setEntries,
+  type WriteKind,
 } from '../item/item.ts';
-import {
-  compareStamps,
-  initialStamp,
-  isInitial,
-  isSeedEditor,
-  type Stamp,
-  seededStamp,
-  seedOriginStamp,
-  setStamp,
-  untaggedSeedStamp,
-} from '../item/stamp.ts';
-import {
-  addTag,
-  removeTags,
-  stampsIn,
-  type Tags,
-  unionOfTags,
-  wildcardStampsIn,
-  wildcardsOf,
-  withoutTags,
-} from '../item/tagged-set.ts';
-import { canonicalOf, isIdenticalJson, isSameJson } from '../json.ts';
-import { changedArray, type ElementChange } from './element-change.ts';
+import type { Stamp } from '../item/stamp.ts';
+import { isSameJson } from '../json.ts';
 
 export interface Author {
   readonly stamp: Stamp;
-  /** Whether the tab had this write when the edit was made. More writes may have come while the edit waited for its put. */
-  saw(stamp: Stamp): boolean;
+  /** Later than all puts of the item, even those of a wrong clock. */
+  readonly lastStamp: Stamp;
+  /** Whether the tab had this entry when the edit was made. More entries may have come while the edit waited for its put. */
+  saw(entry: Entry): boolean;
+  /** Whether this opening has made the entry. */
+  made(entry: Entry): boolean;
 }
 
-/** The writes of a field that a write of this author does not replace. */
-const unseenWrites = ({ fields }: Item, name: string, { stamp, saw }: Author) =>
-  (fields.get(name) ?? []).filter((write) => !saw(write.stamp) && compareStamps(write.stamp, stamp) !== 0);
-
-/** Undefined removes the field. If the field has this value and no other, nothing changes, so a concurrent change of it stays. */
-export function writeField(item: Item, name: string, value: unknown, author: Author): void {
-  const { stamp, saw } = author;
-  const values = valuesOf(item, name);
-  if (values.length > 0 && values.every((known) => isIdenticalJson(known, value))) return;
-  const isReplaced = (other: Stamp): boolean => saw(other) || compareStamps(other, stamp) === 0;
-  const own = value === undefined ? [] : [{ stamp, value, ...countedIn(item.counters.get(name), value) }];
-  const unseen = unseenWrites(item, name, author).map(withoutBase);
-  noteSeededElements(item, name);
-  if (isSet(unseen)) item.tags.set(name, unionOfTags([withoutTags(tagsOf(item, name), isReplaced), wildcardsOf(own)]));
-  else item.tags.delete(name);
-  if (own.length + unseen.length > 0) item.fields.set(name, latestFirst([...own, ...unseen]));
-  else item.fields.delete(name);
-  noteSeen(item, stamp);
+/** The field as the author saw it. */
+export function seenField(item: Item, name: string, { saw }: Author): Field {
+  const { entries, counter } = fieldIn(item, name);
+  return { entries: entries.filter(saw), counter };
 }
 
-/**
- * Gives a missing field the zero that increments count from. A seed or an initial item stands for an item that may have the field elsewhere.
- * There the zero is an initial value, so it replaces no number ([COLL-40]).
- */
-export function writeZero(item: Item, name: string, author: Author): void {
-  const stamp = initialStamp(name, baseOfValue(0));
-  // An item that has seen the stamp has removed that write.
-  const isAssumed = (hasSeen(item, seededStamp) || createdAt(item) > 0) && !hasSeen(item, stamp);
-  writeField(item, name, 0, isAssumed ? { ...author, stamp } : author);
-}
-
-/** The field's value. After an edit of a set in the same put, that is the array which it has written. */
-export function valueFor(item: Item, name: string, { stamp }: Author): unknown {
-  const [write, other] = item.fields.get(name) ?? [];
-  return write && !other && compareStamps(write.stamp, setStamp(stamp)) === 0 ? write.value : valuesOf(item, name)[0];
-}
-
-/** Call it before an element loses its tags. A different seed that has the element too then does not bring it back ([COLL-14]). */
-function noteIfSeeded(item: Item, name: string, tags: Tags, element: string): void {
-  if (stampsIn([tags.get(element) ?? []]).some(({ editor }) => isSeedEditor(editor)))
-    noteSeen(item, untaggedSeedStamp(name, element));
-}
-
-/** Call it before all elements of a field lose their tags. */
-export function noteSeededElements(item: Item, name: string): void {
-  const tags = item.tags.get(name);
-  if (tags) for (const element of tags.keys()) noteIfSeeded(item, name, tags, element);
-}
-
-/** Call it before a change of elements replaces the field's writes. A different seed then does not seem to have removed elements ([COLL-14]). */
-function noteSeedOrigin(item: Item, name: string): void {
-  const seed = item.fields.get(name)?.find((write) => isSeedEditor(write.stamp.editor));
-  if (seed) noteSeen(item, seedOriginStamp(name, seed.value));
-}
-
-/** `array`: the field as it is. The element gets a new tag in any case, so the addition wins against a concurrent removal. */
-export function addElement(
+/** Drops the chosen entries among those that the author saw, and enters the new ones. */
+function replace(
   item: Item,
   name: string,
-  array: unknown[],
-  { value, at }: { readonly value: unknown; readonly at?: number },
   author: Author,
+  isChosen: (entry: Entry) => boolean,
+  ...entered: Entry[]
 ): void {
-  const [tags, text] = [tagsOf(item, name), canonicalOf(value)];
-  noteIfSeeded(item, name, tags, text);
-  addTag(tags, text, setStamp(author.stamp), author.saw);
-  writeSet(item, name, withElement(array, value, at), tags, author.stamp);
+  const kept = fieldIn(item, name).entries.filter((entry) => !isChosen(entry) || !author.saw(entry));
+  setEntries(item, name, kept.concat(entered));
 }
 
-/** `array`: the field as it is. */
-export function removeElement(item: Item, name: string, array: unknown[], element: unknown, author: Author): void {
-  const [tags, text] = [tagsOf(item, name), canonicalOf(element)];
-  noteIfSeeded(item, name, tags, text);
-  // The initial item stands for one that another device may have seeded ([COLL-40]).
-  if (stampsIn([tags.get(text) ?? []]).some(isInitial)) noteSeen(item, untaggedSeedStamp(name, text));
-  removeTags(tags, text, author.saw);
-  writeSet(item, name, tags.has(text) ? array : withoutElement(array, element), tags, author.stamp);
+/** A horizon then covers the entries that the put drops without a later write ([COLL-30]). */
+export function noteRemoval(item: Item, { lastStamp }: Author): void {
+  item.removedAt = Math.max(item.removedAt, lastStamp.time);
 }
 
-/**
- * Adds and removes elements in one write. The others keep their tags, so a concurrent removal of one stays. If the field has got a whole
- * value that the author has not seen, the array is written beside it as a whole. `tagStamp` is never weak, so that horizons cover it.
- */
-export function writeElements(item: Item, name: string, change: ElementChange, author: Author, tagStamp: Stamp): void {
-  const writes = item.fields.get(name) ?? [];
-  const unseen = unseenWrites(item, name, author);
-  const array = valueFor(item, name, author) ?? (change.before.length === 0 ? [] : undefined);
-  const base = isSet(writes) ? baseOfSet : sharedBaseOf(writes);
-  const tags = base !== undefined ? tagsOf(item, name) : wildcardsOf(writes.slice(0, 1));
-  const knowsBase = () => base !== undefined && wildcardStampsIn(tags).every(author.saw);
-  const merges = isSet(writes) || unseen.length === 0 || knowsBase();
-  // Like each write of the same value, it only ends a conflict.
-  const isSame = isIdenticalJson(change.before, change.after);
-  if (!Array.isArray(array) || !merges || (isSame && unseen.length === 0)) {
-    writeField(item, name, change.after, author);
-    return;
+/** Makes conflicts of these values that no later write hides. */
+export function keepLosers(item: Item, name: string, losers: readonly Loser[], { stamp }: Author): void {
+  const { entries } = fieldIn(item, name);
+  const isNew = ({ value }: Loser): boolean =>
+    !entries.some((entry) => entry.kind === 'lost' && isSameJson(entry.value, value));
+  const lost = losers.filter(isNew).map(({ value, origin }): Entry => ({ kind: 'lost', stamp, origin, value }));
+  setEntries(item, name, [...entries, ...lost]);
+}
+
+/** Replaces the value with its changes. Undefined removes the field. `unread`: the values that stay as conflicts. */
+export function writeField(
+  item: Item,
+  name: string,
+  kind: WriteKind,
+  value: unknown,
+  author: Author,
+  unread: readonly Loser[] = value === undefined ? [] : losersOf(seenField(item, name, author)),
+): void {
+  const field = fieldIn(item, name);
+  // A field that comes back is the last one, as in a plain object.
+  if (field.entries.length === 1 && shownIn(field) === undefined) {
+    item.fields.delete(name);
+    item.fields.set(name, field.entries);
   }
-  if (isSame) return;
-  for (const text of change.removed) noteIfSeeded(item, name, tags, text);
-  for (const text of change.removed) removeTags(tags, text, author.saw);
-  // A concurrent whole value conflicts with the change, whereas a set would silently take its elements.
-  const staysSet = isSet(writes) && (unseen.length > 0 || change.isByHand);
-  for (const text of change.added) addTag(tags, text, staysSet ? setStamp(tagStamp) : tagStamp, author.saw);
-  const value = changedArray(array, change, (text) => tags.has(text));
-  if (staysSet) {
-    writeSet(item, name, value, tags, tagStamp);
-    return;
-  }
-  noteSeedOrigin(item, name);
-  const merged = { value, counted: 0, base: base ?? baseOfValue(array) };
-  item.fields.set(name, latestFirst([author, ...unseen].map(({ stamp }) => ({ stamp, ...merged }))));
-  item.tags.set(name, tags);
-  noteSeen(item, author.stamp);
+  const kept = unread.filter((loser) => !isSameJson(loser.value, value));
+  const isKept = (entry: Entry): boolean =>
+    entry.kind === 'lost' && kept.some((loser) => isSameJson(loser.value, entry.value));
+  replace(item, name, author, (entry) => !isKept(entry), {
+    kind,
+    stamp: author.stamp,
+    value,
+    ...countedIn(field.counter, value),
+  });
+  if (kept.length > 0) keepLosers(item, name, kept, author);
+  if (value === undefined || author.stamp.time < author.lastStamp.time) noteRemoval(item, author);
 }
 
-/** Makes one write of the concurrent writes of each set, so that the stored field is the array that tabs show. */
-export function joinSets(item: Item, stamp: Stamp): void {
-  for (const [name, writes] of item.fields) {
-    if (!isSet(writes) || !writes.every(({ value }) => Array.isArray(value))) continue;
-    const [array] = valuesOf(item, name);
-    if (!writes.every(({ value }) => isSameJson(value, array))) writeSet(item, name, array, tagsOf(item, name), stamp);
-  }
+/** Replaces the value under the field's changes, where no user has written one. */
+export function writeUnder(item: Item, name: string, kind: WriteKind, value: unknown, author: Author): void {
+  const field = fieldIn(item, name);
+  const [write] = writesOf(field);
+  if (write?.kind === kind && isSameJson(write.value, value)) return;
+  const rivals = losersOf(seenField(item, name, author));
+  // The increments of a removed field do not come back.
+  const counted = shownIn(field) === undefined ? totalOf(field.counter) : (write?.counted ?? 0);
+  replace(item, name, author, isWrite, { kind, stamp: author.stamp, value, counted });
+  keepLosers(item, name, rivals, author);
 }
 
-/** Each element of `value` has a tag. */
-function writeSet(item: Item, name: string, value: unknown, tags: Tags, editStamp: Stamp): void {
-  const stamp = setStamp(editStamp);
-  noteSeedOrigin(item, name);
-  item.fields.set(name, [{ stamp, value, counted: 0 }]);
-  item.tags.set(name, tags);
-  noteSeen(item, stamp);
+/** If another tab has written the field since the edit, the undo leaves that value and its changes. */
+export function undoField(item: Item, name: string, value: unknown, author: Author): void {
+  const isContested = writesOf(fieldIn(item, name)).some((write) => isUsers(write) && !author.saw(write));
+  if (isContested) replace(item, name, author, isWrite);
+  noteRemoval(item, author);
+  if (isContested && isSameJson(shownIn(fieldIn(item, name)), value)) return;
+  const saw = (entry: Entry): boolean => author.saw(entry) && !(isContested && isChange(entry));
+  writeField(item, name, 'yielding', value, { ...author, saw });
 }
+
+/** `shown`: the field's number; undefined if the field is missing. */
+export function incrementField(item: Item, name: string, shown: number | undefined, by: number, author: Author): void {
+  const { counter = noIncrements } = fieldIn(item, name);
+  // The increments of a removed field do not come back.
+  if (shown === undefined && totalOf(counter) !== (writesOf(fieldIn(item, name))[0]?.counted ?? 0))
+    writeField(item, name, 'implied', undefined, author);
+  item.counters.set(name, incremented(counter, by, author.lastStamp));
+  const [increment, isIncrement] = [
+    { kind: 'increment', stamp: author.stamp } as const,
+    ({ kind }: Entry) => kind === 'increment',
+  ];
+  replace(item, name, author, isIncrement, increment);
+  const [sum, wanted] = [Number(shownIn(fieldIn(item, name))), (shown ?? 0) + by];
+  if (sum !== wanted) replace(item, name, author, isIncrement, { ...increment, rounding: [sum, wanted] });
+}
+
+/** An `add` is entered even if the array has the element, so it wins against a concurrent removal ([COLL-15]). */
+export function addElement(item: Item, name: string, kind: 'add' | 'append', value: unknown, author: Author): void {
+  const { stamp } = author;
+  const checksum = elementChecksum(value);
+  const isEarlier = (entry: Entry): boolean => kind === 'add' && entry.kind === 'add' && entry.checksum === checksum;
+  let [first, last] = [Number.POSITIVE_INFINITY, stamp.time - 1];
+  for (const entry of fieldIn(item, name).entries) {
+    if (!isAddition(entry)) continue;
+    if (isEarlier(entry)) first = Math.min(first, entry.place);
+    last = Math.max(last, entry.place);
+  }
+  replace(item, name, author, isEarlier, { kind, stamp, value, checksum, place: Math.min(first, last + 1) });
+}
+
+/** Takes the element out of the additions that the author saw, and out of each written array. */
+export function removeElement(item: Item, name: string, value: unknown, author: Author): void {
+  const field = fieldIn(item, name);
+  const checksum = elementChecksum(value);
+  const isOfElement = (entry: Entry): boolean => 'checksum' in entry && entry.checksum === checksum;
+  const written = writesOf(field)[0]?.value;
+  const isAdded = field.entries.some((entry) => isAddition(entry) && isOfElement(entry));
+  if (!isAdded && !(Array.isArray(written) && checksumsOf(written).includes(checksum))) return;
+  const shrunk = (entry: Entry): Entry =>
+    isWrite(entry) && Array.isArray(entry.value)
+      ? { ...entry, value: keptOf(entry.value, (other) => other !== checksum) }
+      : entry;
+  item.fields.set(name, field.entries.map(shrunk));
+  replace(item, name, author, isOfElement, { kind: 'removal', stamp: author.stamp, checksum });
+  noteRemoval(item, author);
+}
+
+/** Drops the author's last append of the element, and no equal element. Returns whether there was one. */
+export function retractElement(item: Item, name: string, value: unknown, author: Author): boolean {
+  const own = ownAppendOf(fieldIn(item, name), value, author.made);
+  if (own) replace(item, name, author, (entry) => entry === own);
+  noteRemoval(item, author);
+  return own !== undefined;
+}
+
+export const ownAppendOf = (field: Field, value: unknown, made: Author['made']): Addition | undefined =>
+  additionsOf(field).findLast((entry) => entry.kind === 'append' && made(entry) && isSameJson(entry.value, value));

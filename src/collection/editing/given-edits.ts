@@ -10,13 +10,7 @@ function givenFields(method: string, given: unknown): Fields {
     throw new TypeError(
       `${method}: the fields must be a plain object, not ${Array.isArray(given) ? 'an array' : describeValue(given)}`,
     );
-  const names = Object.keys(given);
-  checkGivenNames(names);
-  const missing = names.find((name) => given[name] === undefined);
-  if (missing !== undefined)
-    throw new TypeError(
-      `${method}: JSON cannot represent undefined (at ${JSON.stringify(missing)}): leave the field out, or remove it with unset()`,
-    );
+  checkGivenNames(Object.keys(given));
   return checkedCopyOf(given, givenBounds);
 }
 
@@ -27,16 +21,27 @@ function givenName(method: string, field: unknown): string {
   return field;
 }
 
-/** Adds the options of an edit of fields. Only a plain object counts: a bound method also gets the index of a `map`, or an event. */
+/** Only a plain object counts as options: a bound method also gets the index of a `map`, or an event. */
+function optionIn(method: string, options: unknown, name: string, meaning: string): unknown {
+  if (!isRecord(options) || !isPlain(options)) return undefined;
+  if (Object.keys(options).some((other) => other !== name))
+    throw new TypeError(`${method}: the only option is ${meaning}: pass { ${name}: item }`);
+  return options[name];
+}
+
+/** Adds the options of an edit of fields. */
 export function withOptions(edit: Edit, options: unknown): Edit {
-  if (!isRecord(options) || !isPlain(options)) return edit;
-  if (Object.keys(options).some((name) => name !== 'initial'))
-    throw new TypeError(`${edit.kind}: the only option is the item to begin with: pass { initial: item }`);
-  const { initial } = options;
+  const initial = optionIn(edit.kind, options, 'initial', 'the item to begin with');
   return initial === undefined ? edit : { ...edit, initial: givenFields(`${edit.kind}, option initial`, initial) };
 }
 
-export const setOf = (item: unknown): Edit => ({ kind: 'set', fields: givenFields('set', item) });
+export function setOf(item: unknown, options?: unknown): Edit {
+  const edit = { kind: 'set', fields: givenFields('set', item) } as const;
+  const base = optionIn('set', options, 'base', 'the item from which this one was made');
+  if (base === undefined) return edit;
+  // The schema's output may have dates.
+  return { ...edit, base: givenFields('set, option base', isRecord(base) ? JSON.parse(JSON.stringify(base)) : base) };
+}
 
 export const seedOf = (item: unknown): Edit => ({ kind: 'seed', fields: givenFields('seed', item) });
 
@@ -51,7 +56,6 @@ export const patchOf = (fields: unknown): Edit => ({ kind: 'patch', fields: give
 export const inspectorPatchOf = (changes: Fields): Edit => ({
   kind: 'patch',
   fields: { ...changes, ...givenFields('patch', patched({}, changes)) },
-  isByHand: true,
 });
 
 export const unsetOf = (field: unknown): Edit => ({ kind: 'unset', field: givenName('unset', field) });

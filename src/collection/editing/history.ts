@@ -11,6 +11,8 @@ export class History {
   readonly #stacks: Record<Direction, Step[]> = { undo: [], redo: [] };
   /** The step of the code that is running. */
   #open: Step | undefined;
+  /** The step that the application has begun, and not ended. */
+  #begun: { step: Step } | undefined;
   #typed: { readonly typing: object; readonly step: Step } | undefined;
 
   has(direction: Direction): boolean {
@@ -19,6 +21,7 @@ export class History {
 
   /** The step of an edit that is called now. Edits without an `await` between them share one, and so do edits with the same `typing`. */
   stepFor(typing: object | undefined): Step {
+    if (this.#begun !== undefined) return this.#begun.step;
     if (this.#open !== undefined) return this.#open;
     const step = typing && this.#typed?.typing === typing ? this.#typed.step : [];
     this.#typed = typing && { typing, step };
@@ -27,6 +30,18 @@ export class History {
       this.#open = undefined;
     });
     return step;
+  }
+
+  /** All edits share one step until the returned function is called, or until the next `begin`. */
+  begin(): () => void {
+    const begun = { step: [] };
+    this.#begun = begun;
+    return () => {
+      if (this.#begun !== begun) return;
+      this.#begun = undefined;
+      this.#open = undefined;
+      this.#typed = undefined;
+    };
   }
 
   /** Records an edit of the application. */
@@ -59,6 +74,7 @@ export class History {
   take(direction: Direction): Change[] {
     this.#open = undefined;
     this.#typed = undefined;
+    if (this.#begun) this.#begun.step = [];
     return this.#stacks[direction].pop()?.toReversed() ?? [];
   }
 }

@@ -5,7 +5,7 @@ import { borrowedUtf8Of } from '../../core/basics/utf8.ts';
 import { limits as storeLimits } from '../../core/limits.ts';
 import { type Fields, fieldOf, isDeeperThan, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
-import { type Edit, editedFields } from './edit.ts';
+import type { Edit } from './edit.ts';
 
 /** The sizes of long items. A short one is measured faster than the garbage collector handles its entry. */
 const measured = new WeakMap<Fields, number>();
@@ -31,6 +31,7 @@ const tooManyFields = (count: number): ValueTooLargeError =>
 export const givenBounds: JsonBounds = {
   bytes: storeLimits.valueBytes,
   tooLarge: () => tooLarge(`over ${storeLimits.valueBytes}`),
+  omitsUndefined: true,
   depth: { levels: limits.depth, tooDeep },
 };
 
@@ -42,9 +43,6 @@ export function checkGivenNames(names: readonly string[]): void {
   if (names.length * bytesOfField > givenBounds.bytes) throw tooManyFields(names.length);
   if (names.some(({ length }) => length > givenBounds.bytes)) throw givenBounds.tooLarge();
 }
-
-export const isWithinLimits = (fields: Fields): boolean =>
-  countOf(fields) <= limits.fields && !isDeeperThan(fields, limits.depth) && bytesOf(fields) <= limits.itemBytes;
 
 /** Returns the bytes of the item after the edit. Throws a ValueTooLargeError if the edit makes it grow above a limit. */
 export function checkedSizeOf(before: Fields | undefined, edit: Edit, after: Fields): number {
@@ -59,22 +57,6 @@ export function checkedSizeOf(before: Fields | undefined, edit: Edit, after: Fie
   if (bytes > shortBytes) measured.set(after, bytes);
   if (bytes > limits.itemBytes && grows(bytesOf)) throw tooLarge(bytes);
   return bytes;
-}
-
-/** The indexes of the edits that make the item larger, if only the others apply. An `add` does so by its tag in any case. */
-export function growingEditsOf(id: string, before: Fields | undefined, edits: readonly Edit[]): Set<number> {
-  const growing = new Set<number>();
-  let fields = before;
-  for (const [at, edit] of edits.entries()) {
-    try {
-      const after = edit.kind === 'add' ? undefined : editedFields(id, fields, edit);
-      if (edit.kind === 'add' || bytesOf(after) > bytesOf(fields)) growing.add(at);
-      else fields = after;
-    } catch {
-      // The edit is refused by its own error.
-    }
-  }
-  return growing;
 }
 
 /** At the depth that they have in the item. */

@@ -1,29 +1,20 @@
 /**
  * Turns this tab's edits of one item into the values of puts. The invariant: each value with a given editor's name has all earlier
- * writes of that editor, or has replaced them. `seen` relies on that.
+ * entries of that editor, or has dropped them. `seen` relies on that.
  */
-
-import { ValueTooLargeError } from '../../api/errors.ts';
-import { hasRemoval, horizonOf } from '../item/forgotten-editors.ts';
-import {
-  emptyItem,
-  fieldsOf,
-  forgetOldEditors,
-  hasSeen,
-  type Item,
-  noteSeen,
-  seenStampsOf,
-  timeAfter,
-} from '../item/item.ts';
+import { type Entry, emptyItem, type Item, isChange, isUsers } from '../item/item.ts';
 import { readItem, textOf } from '../item/item-format.ts';
 import { tombstone } from '../item/markers.ts';
-import { deviceOf, isAutomatic, plainEditorOf, type Stamp, seededStamp } from '../item/stamp.ts';
-import type { Fields } from '../json.ts';
+import { forgetOldEditors, hasSeen, horizonOf, noteSeen, seenStampsOf, timeAfter } from '../item/seen.ts';
+import { automaticName, deviceOf, isAutomatic, openingOf, type Stamp } from '../item/stamp.ts';
+import type { Migrate } from '../item/upgrade.ts';
+import { differingFields, type Fields } from '../json.ts';
 import { collectionLimits } from '../limits.ts';
-import { boundedTextOf } from './bounded-text.ts';
-import { applyEdit, type Edit, writeSeed } from './edit.ts';
-import { joinSets } from './field-writes.ts';
-import { growingEditsOf } from './item-limits.ts';
+import { applyEdit, type Draft, startItem } from './apply-edit.ts';
+import { applyRemovals, boundedTextOf } from './bounded-text.ts';
+import type { Edit } from './edit.ts';
+import type { Author } from './field-writes.ts';
+import { upgradedFieldsOf } from './upgrade-writes.ts';
 
 export interface Written {
   /** Undefined if the item is deleted after the edits, and needs no tombstone. */
@@ -35,20 +26,26 @@ export interface Written {
 /** A put of nothing but seeds replaces no version. */
 export const areSeeds = (edits: readonly Edit[]): boolean => edits.every(({ kind }) => kind === 'seed');
 
-const noWrites: ReadonlyMap<string, string> = new Map();
+/** Whether the edit was made on these siblings. */
+export const isCurrent = ({ saw }: Edit, siblings: readonly string[]): boolean =>
+  saw === undefined || (saw.length === siblings.length && saw.every((text, at) => text === siblings[at]));
+
+const noEntries: ReadonlyMap<string, string> = new Map();
 
 export class ItemWriter {
   readonly #id: string;
   readonly #editor: string;
+  readonly #migrate: Migrate | undefined;
   #renamings = 0;
   #last: Stamp | undefined;
   /** The metadata of the item that this tab has deleted. With it, a new item also replaces the old fields in a concurrent edit. */
   #deleted: string | undefined;
-  #deletedWrites = noWrites;
+  #deletedEntries = noEntries;
 
-  constructor(id: string, editor: string) {
+  constructor(id: string, editor: string, migrate?: Migrate) {
     this.#id = id;
     this.#editor = editor;
+    this.#migrate = migrate;
   }
 
   /** The metadata that a new item would begin with, as a list of siblings. */
@@ -58,13 +55,13 @@ export class ItemWriter {
 
   /** A writer in the same state. */
   copy(): ItemWriter {
-    const copy = new ItemWriter(this.#id, this.#editor);
+    const copy = new ItemWriter(this.#id, this.#editor, this.#migrate);
     [copy.#renamings, copy.#last, copy.#deleted] = [this.#renamings, this.#last, this.#deleted];
-    copy.#deletedWrites = this.#deletedWrites;
+    copy.#deletedEntries = this.#deletedEntries;
     return copy;
   }
 
-  /** Says of a write whether an edit could see it, if the tab had these siblings then. No write of its own or of no user is news. */
+  /** Says of a put whether an edit could see it, if the tab had these siblings then. No put of its own or of no user is news. */
   sightOf(siblings: readonly string[]): (stamp: Stamp) => boolean {
     let item: Item | undefined;
     return (stamp) => {
@@ -81,8 +78,16 @@ export class ItemWriter {
       seenStampsOf(readItem([text]) ?? emptyItem()).some((stamp) => this.#isOwn(stamp) && stamp.time > time);
   }
 
-  #isOwn(stamp: Stamp): boolean {
-    return `${plainEditorOf(stamp)}-`.startsWith(`${this.#editor}-`);
+  #isOwn({ editor }: Stamp): boolean {
+    return `${editor}-`.startsWith(`${this.#editor}-`);
+  }
+
+  /** The value of a seed ([COLL-14]). `now`: wall time in ms. */
+  seedText(fields: Fields, now: number): string {
+    const item = { ...emptyItem(), isSeeded: true };
+    const stamp = { time: Math.max(1, Math.floor(now)), editor: automaticName(openingOf(this.#editor)) };
+    startItem(item, { kind: 'default', stamp }, fields);
+    return textOf(item);
   }
 
   /** `siblings`: the values that the put replaces. `now`: wall time in ms. */
@@ -90,12 +95,17 @@ export class ItemWriter {
     if (edits.length === 1) return this.#write(siblings, edits, now);
     // The item that an edit creates after a delete shares nothing with the deleted one, as on a device that never had that ([COLL-40]).
     const starts = [...edits.keys()].filter(
-      (at) => at === 0 || (edits[at]?.initial && edits[at - 1]?.kind === 'delete'),
+      (at) =>
+        at === 0 ||
+        (edits[at]?.initial && edits[at - 1]?.kind === 'delete') ||
+        edits[at]?.kind === 'seed' ||
+        edits[at - 1]?.kind === 'seed',
     );
     const errors = new Map<number, unknown>();
     let [text, texts]: [string | undefined, readonly string[]] = [undefined, siblings];
     for (const [index, start] of starts.entries()) {
       const part = edits.slice(start, starts[index + 1]);
+      if (areSeeds(part) && texts.length > 0 && !areSeeds(edits)) continue;
       const written = this.#write(texts, part, now);
       for (const [at, error] of written.errors) errors.set(start + at, error);
       if (written.errors.size === part.length) continue;
@@ -105,51 +115,66 @@ export class ItemWriter {
     return { text, errors };
   }
 
-  /** `tooLarge`: the indexes of the edits for which the item has no room. */
-  #write(siblings: readonly string[], edits: readonly Edit[], now: number, tooLarge?: ReadonlySet<number>): Written {
+  #write(siblings: readonly string[], edits: readonly Edit[], now: number): Written {
     const [first] = edits;
-    if (first?.kind === 'seed' && areSeeds(edits)) return { text: seedTextOf(first.fields, now), errors: new Map() };
+    if (first?.kind === 'seed') return { text: this.seedText(first.fields, first.time ?? now), errors: new Map() };
     const found = readItem(siblings);
     const item = found ?? readItem(first?.initial ? [] : this.remains) ?? emptyItem();
-    const isCurrent = ({ saw = siblings }: Edit): boolean =>
-      saw.length === siblings.length && saw.every((text, at) => text === siblings[at]);
-    // A write that stands beside an unseen one must be the later, because the tab shows it already.
-    const mayStandBeside = edits.some((edit) => !isCurrent(edit) || edit.isBlind);
+    // A write that stands beside an unseen one must be the later, because the tab shows it so already.
+    const mayStandBeside = edits.some((edit) => !isCurrent(edit, siblings) || edit.creates);
     const stamp = this.#nextStamp(item, now, mayStandBeside);
     const lastStamp = { ...stamp, time: Math.max(stamp.time, timeAfter(item)) };
-    if (siblings.includes(tombstone)) noteSeen(item, seededStamp);
-    if (!item.seen.has(stamp.editor)) forgetOldEditors(item);
+    const made = (entry: Entry): boolean => this.#isOwn(entry.stamp);
+    const author: Author = { stamp, lastStamp, made, saw: () => true };
+    item.isSeeded ||= siblings.includes(tombstone);
+    if (!item.seen.has(stamp.editor))
+      forgetOldEditors(item, () => [...item.fields.values()].flat().map((entry) => entry.stamp));
     noteSeen(item, stamp);
+    applyRemovals(item);
 
-    const before = item.fields.size > 0 ? fieldsOf(item) : undefined;
-    const draft = { item, lastStamp, exists: found !== undefined, deletedWrites: this.#deletedWrites };
+    const draft: Draft = {
+      item,
+      migrate: this.#migrate,
+      exists: found !== undefined,
+      deletedEntries: this.#deletedEntries,
+    };
     const errors = new Map<number, unknown>();
     for (const [at, edit] of edits.entries()) {
+      // An edit that has come meanwhile keeps the item ([COLL-8]). A tab that had no item deletes whatever there is ([DEL-4]).
+      if (edit.kind === 'seed' || (edit.kind === 'delete' && this.#hasNews(item, edit, siblings))) continue;
       try {
-        if (tooLarge?.has(at)) throw setIsFull(this.#id);
-        applyEdit(this.#id, draft, edit, { stamp, saw: isCurrent(edit) ? () => true : this.sightOf(edit.saw ?? []) });
+        const isPlain = isCurrent(edit, siblings) && !edit.undoes;
+        applyEdit(this.#id, draft, edit, isPlain ? author : { ...author, saw: this.#sightOfEntries(edit, siblings) });
       } catch (error) {
         errors.set(at, error);
       }
     }
     if (errors.size === edits.length) return { text: undefined, errors };
 
-    joinSets(item, stamp);
-    // The writes of an undo, and those beside a wrong clock, are earlier than the ones that they replace.
-    const mayBeEarlier = edits.some(({ isUndo }) => isUndo) || stamp.time < lastStamp.time;
-    if (mayBeEarlier || (before && hasRemoval(before, fieldsOf(item))))
-      item.removedAt = Math.max(item.removedAt, lastStamp.time);
-    const checked = draft.exists
-      ? edits.findLast((edit, at) => edit.checked && !tooLarge?.has(at))?.checked
-      : undefined;
-    const { text, isFull } = boundedTextOf(item, checked);
-    if (isFull && !tooLarge)
-      return this.#write(siblings, edits, now, growingEditsOf(this.#id, found && (before ?? {}), edits));
+    const checked = draft.exists ? edits.findLast((edit) => edit.checked)?.checked : undefined;
+    const isOwnVersion =
+      checked && this.#migrate && differingFields(checked, upgradedFieldsOf(item, this.#migrate)).length === 0;
+    const text = boundedTextOf(item, isOwnVersion ? undefined : checked, author);
     this.#last = stamp;
-    this.#deleted = draft.exists ? undefined : text;
-    this.#deletedWrites = draft.deletedWrites;
+    this.#deleted = draft.exists || item.start === undefined ? undefined : text;
+    this.#deletedEntries = draft.deletedEntries;
     if (draft.exists) return { text, errors };
-    return { text: hasSeen(item, seededStamp) ? tombstone : undefined, errors };
+    return { text: item.isSeeded ? tombstone : undefined, errors };
+  }
+
+  #hasNews(item: Item, { saw = [], undoes = saw }: Edit, siblings: readonly string[]): boolean {
+    return (
+      undoes.length > 0 &&
+      !isCurrent({ kind: 'delete', saw: undoes }, siblings) &&
+      !seenStampsOf(item).every(this.sightOf(undoes))
+    );
+  }
+
+  /** An undo sees no write that has come since the edit that it takes back ([COLL-16]). */
+  #sightOfEntries(edit: Edit, siblings: readonly string[]): Author['saw'] {
+    const saw = isCurrent(edit, siblings) ? () => true : this.sightOf(edit.saw ?? []);
+    const sawBefore = edit.undoes ? this.sightOf(edit.undoes) : saw;
+    return (entry) => !isUsers(entry) || (saw(entry.stamp) && (isChange(entry) || sawBefore(entry.stamp)));
   }
 
   /** If the item lacks this writer's last put, which has failed or was deleted, that put may still arrive. So the writer takes a new name. */
@@ -173,18 +198,7 @@ export class ItemWriter {
     return (
       seenStampsOf(item)
         .filter(isCredible)
-        .reduce((latest, { time }) => Math.max(latest, time), horizonOf(item.horizons, this.#editor)) + 1
+        .reduce((latest, { time }) => Math.max(latest, time), horizonOf(item, this.#editor)) + 1
     );
   }
 }
-
-function seedTextOf(fields: Fields, now: number): string {
-  const item = emptyItem();
-  writeSeed(item, fields, Math.floor(now));
-  return textOf(item);
-}
-
-const setIsFull = (id: string): ValueTooLargeError =>
-  new ValueTooLargeError(
-    `the item ${JSON.stringify(id)} is full: with the metadata that its sets need to merge, it has at most 1 MiB; remove elements, or make items of them`,
-  );

@@ -5,6 +5,7 @@ import { type Dotted, type KeyState, merge, nothing, writeOf } from '../../core/
 import { dotName } from '../../core/ids.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
 import { editorName } from '../item/stamp.ts';
+import type { Migrate } from '../item/upgrade.ts';
 import type { Fields } from '../json.ts';
 import type { Edit } from './edit.ts';
 import { type Change, CollectionModel, type ItemPut, type MadePuts } from './model.ts';
@@ -38,15 +39,15 @@ export class Tab {
   state: State = nothing;
   now = 1_800_000_000_000;
 
-  constructor(number: number, device = `tab${number}`) {
+  constructor(number: number, device = `tab${number}`, migrate?: Migrate) {
     this.#device = device;
     this.#writer = [...String(number).padStart(10, '0')].map((digit) => 'abcdefghij'[Number(digit)]).join('');
-    this.model = new CollectionModel('todo/', editorName(device, `${number}`));
+    this.model = new CollectionModel('todo/', editorName(device, `${number}`), migrate);
   }
 
   /** The same disk, opened again after `ms`. A second call opens a copy of that disk. */
   reload(ms = 3_600_000): Tab {
-    const next = new Tab(++reloads, this.#device).hear(this);
+    const next = new Tab(++reloads, this.#device, this.model.reader.migrate).hear(this);
     next.now = this.now + ms;
     return next;
   }
@@ -56,7 +57,14 @@ export class Tab {
   }
 
   get conflicts(): Fields {
-    return Object.fromEntries(this.model.conflicts(id));
+    return Object.fromEntries(
+      Array.from(this.model.losersOf(id), ([name, all]) => [name, all.map(({ value }) => value)]),
+    );
+  }
+
+  /** The edit of an application that has read the conflicts. */
+  informed(edit: Edit): Edit {
+    return { ...edit, read: this.conflicts as Edit['read'] };
   }
 
   /** The siblings, as `get` gives them. */

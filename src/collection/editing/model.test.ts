@@ -16,7 +16,7 @@ test('[COLL-5] concurrent changes of different fields all stay, also those of a 
   for (const tab of [a, b, c]) expect([tab.item, tab.conflicts]).toEqual([{ title: 'rum', done: true, likes: 0 }, {}]);
 });
 
-test('[COLL-6] of concurrent values the latest wins, and the others are conflicts until the field is written', () => {
+test('[COLL-6] of concurrent values the latest wins, and the others are conflicts until a tab that has read them writes the field', () => {
   const [a, b, c] = tabsWith(tea);
   a.now += 20;
   b.now += 10;
@@ -24,7 +24,9 @@ test('[COLL-6] of concurrent values the latest wins, and the others are conflict
   expect([c.item?.title, c.conflicts]).toEqual(['rum', { title: ['gin'] }]);
   c.edit(patch({ done: true }));
   expect([c.texts.length, c.conflicts]).toEqual([1, { title: ['gin'] }]);
-  expect(c.edit(patch({ title: 'rum' })).conflicts).toEqual({});
+  expect(c.edit(patch({ title: 'rum' })).edit(patch({ title: 'milk' })).conflicts).toEqual({ title: ['gin'] });
+  expect(c.reload().edit(unset('title')).conflicts).toEqual({});
+  expect(c.edit(c.informed(patch({ title: 'milk' }))).conflicts).toEqual({});
 });
 
 test('[COLL-6] a write wins against those that it has seen, whatever the clocks', () => {
@@ -193,7 +195,7 @@ test('[COLL-9] metadata does not grow with edits', () => {
     meet(a, b.edit(increment('likes', -1), patch({ likes: 0 })));
     return sizeIn(a);
   });
-  expect(Math.max(...sizes)).toBeLessThan((sizes[2] ?? 0) + 40);
+  expect(Math.max(...sizes)).toBeLessThan((sizes[limits.unsets + 10] ?? 0) + 40);
 });
 
 test('[COLL-9] metadata stops growing with page loads, and all their increments count', () => {
@@ -230,13 +232,12 @@ test('[COLL-10] an item has its fields at the top level, under any name', () => 
   expect(JSON.parse(new Tab(4).edit(set(tea)).texts.join())).toEqual({ ...tea, $tabring: expect.any(Object) });
 });
 
-test('[COLL-10] an item in format 1 is read, and written in the same way', () => {
+test('[COLL-10] an item in format 2 is read, and written in the same way', () => {
   const recorded =
-    '{"title":"gin","done":true,"likes":2,"$tabring":{"v":1,"seen":["mywpiww2.tab1","mywpiww1.tab2"],"fields":[["title","4d30oh",[["mywpiww1.tab2",0,"gin"],["mywpiww1.tab1",0,"rum"]]],["done","lk2v39","mywpiww2.tab1"],["likes","f9vgt1",[["mywpiww0.tab1",0,0]]]],"counters":[["likes",0,0,[["mywpiww1.tab1",1800000000001,2]]]]}}';
+    '{"title":"gin","done":true,"likes":2,"$tabring":{"v":2,"seen":["mywpiww2.tab1_1","mywpiww1.tab2_2"],"counters":[["likes",0,0,[["mywpiww1.tab1_1",1800000000001,2]]]],"start":"mywpiww0.tab1_1","fields":[["done","lk2v39","mywpiww2.tab1_1"]],"entries":[["title","4d30oh",[["edit","mywpiww1.tab2_2",0,0],["edit","mywpiww1.tab1_1",0,["rum"]]]],["likes","f9vgt1",[["creation","mywpiww0.tab1_1",0,[0]],["increment","mywpiww1.tab1_1"]]]],"conflicts":1}}';
   const [a, b] = tabsWith(tea);
   meet(a.edit(patch({ title: 'rum' }), increment('likes', 2)), b.edit(patch({ title: 'gin' })));
-  // The recorded editors name no opening.
-  expect(a.edit(patch({ done: true })).texts).toEqual([recorded.replace(/tab(\d)/g, 'tab$1_$1')]);
+  expect(a.edit(patch({ done: true })).texts).toEqual([recorded]);
   const later = new Tab(9).putText(recorded).edit(increment('likes'));
   expect([later.item, later.conflicts]).toEqual([{ title: 'gin', done: true, likes: 3 }, { title: ['rum'] }]);
 });

@@ -12,16 +12,19 @@ import { OverloadedError, UnknownOutcomeError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
 import { appended } from '../../core/basics/appended.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
-import { conflictsOf, emptyItem, seenStampsOf } from '../item/item.ts';
-import { isSeedText, readFields, readItem } from '../item/item-format.ts';
+import type { Losers } from '../item/field.ts';
+import { emptyItem } from '../item/item.ts';
+import { readItem } from '../item/item-format.ts';
 import { isMarker } from '../item/markers.ts';
+import { seenStampsOf } from '../item/seen.ts';
 import type { Stamp } from '../item/stamp.ts';
+import { ItemReader, type Migrate } from '../item/upgrade.ts';
 import { changedFields, type Fields, frozen, isIdenticalJson, isSameJson, patched } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { changesNothing, type Edit, editedFields } from './edit.ts';
 import { checkedSizeOf } from './item-limits.ts';
 import { ItemSizes } from './item-sizes.ts';
-import { areSeeds, ItemWriter } from './item-writer.ts';
+import { areSeeds, ItemWriter, isCurrent } from './item-writer.ts';
 import {
   emptyContext,
   isForgotten,
@@ -74,7 +77,7 @@ interface Flight<Ticket> {
   /** The dots of the siblings that the put replaces. */
   readonly replaces: readonly string[];
   /** Only of a delete without a context: whether it leaves this version. The others count as deleted while it reads the key. */
-  readonly spares: ((text: string) => boolean) | undefined;
+  readonly survivesDelete: ((text: string) => boolean) | undefined;
   readonly tickets: readonly Ticket[];
   /** Later sets that change nothing. They share the put's receipt, and are queued if it fails. */
   readonly followers: Queued<Ticket>[];
@@ -95,6 +98,7 @@ const nothingStored: Omit<StoredItem, 'context'> = { texts: [], dots: [] };
 
 /** `Ticket` is what the driver knows an edit by. */
 export class CollectionModel<Ticket> {
+  readonly reader: ItemReader;
   readonly #prefix: string;
   readonly #editor: string;
   readonly #stored = new Map<string, StoredItem>();
@@ -102,16 +106,21 @@ export class CollectionModel<Ticket> {
   readonly #items = new Map<string, Fields>();
   readonly #sizes = new ItemSizes(this.#items);
   readonly #unreadable = new Set<string>();
+  /** The ids of the items that may have conflicts. */
+  readonly #contested = new Set<string>();
+  /** By id, the value of a seed that shows, and that no put has yet ([COLL-14]). */
+  readonly #seeds = new Map<string, string>();
   #changed = new Set<string>();
   #pending = 0;
 
   /** `editor`: a name that no other model has, ever. */
-  constructor(prefix: string, editor: string) {
+  constructor(prefix: string, editor: string, migrate?: Migrate) {
+    this.reader = new ItemReader(migrate);
     this.#prefix = prefix;
     this.#editor = editor;
   }
 
-  /** The shown fields of each item, frozen, in no order. An item keeps its object until its fields change. */
+  /** The shown fields of each item, upgraded and frozen, in no order. An item keeps its object until its fields change. */
   get items(): ReadonlyMap<string, Fields> {
     return this.#items;
   }
@@ -142,15 +151,40 @@ export class CollectionModel<Ticket> {
     return changed;
   }
 
-  /** The values that have lost against a concurrent write, by field ([COLL-6]). A queued write of a field ends its conflict. */
-  conflicts(id: string): Map<string, unknown[]> {
-    const item = this.#items.has(id) ? readItem(this.siblingsOf(id)) : undefined;
-    const conflicts = item ? conflictsOf(item) : new Map<string, unknown[]>();
-    for (const { edit } of this.#editing.get(id)?.queue ?? []) {
-      if (edit.kind === 'patch') for (const name of Object.keys(edit.fields)) conflicts.delete(name);
-      else if (edit.kind === 'unset') conflicts.delete(edit.field);
-    }
-    return conflicts;
+  /** False if `losersOf` would find none. */
+  isContested(id: string): boolean {
+    return this.#contested.has(id);
+  }
+
+  /** The values that have lost against a concurrent write, once the queued edits are stored ([COLL-6]). */
+  losersOf(id: string): Losers {
+    return this.isContested(id) && this.#items.has(id) ? this.reader.losersOf(this.rehearse(id)) : new Map();
+  }
+
+  /** Shows a seed while the tab knows nothing of its key, until `hideSeed`. An edit stores it. `now`: wall time in ms. */
+  showSeed(id: string, fields: Fields, now: number): void {
+    this.preview(id, { kind: 'seed', fields });
+    this.#seeds.set(id, this.#editingOf(id).writer.seedText(fields, now));
+    this.#show(id);
+  }
+
+  hideSeed(id: string): void {
+    if (this.#seeds.delete(id)) this.#show(id);
+  }
+
+  /** Whether the tab has no value of the key, other than a seed that only shows. */
+  lacks(id: string): boolean {
+    return this.isUnknown(id) || (!this.#items.has(id) && this.siblingsOf(id).length === 0);
+  }
+
+  /** Whether an edit other than a creation waits for its put. */
+  hasChanges(id: string): boolean {
+    return this.#editing.get(id)?.queue.some(({ edit }) => !edit.creates) ?? false;
+  }
+
+  /** Whether the tab has neither a state of the key nor an edit of it. It may show a seed. */
+  isUnknown(id: string): boolean {
+    return !this.#stored.has(id) && !this.hasEdits(id);
   }
 
   /** The latest state of a key, from the watch of the prefix. It has all puts of this tab that have a receipt ([PREFIX-8]). */
@@ -190,7 +224,8 @@ export class CollectionModel<Ticket> {
   preview(id: string, edit: Edit): Fields | undefined {
     checkPending(this.#pending);
     const before = this.#items.get(id);
-    const fields = editedFields(id, before, edit);
+    const fields =
+      edit.creates && before ? this.reader.read(this.rehearse(id, edit)).fields : this.#edited(id, before, edit);
     if (fields === undefined) return undefined;
     if (before === undefined && this.#items.size >= limits.items)
       throw new OverloadedError(`a collection has at most ${limits.items} items: delete some, or use several prefixes`);
@@ -208,15 +243,19 @@ export class CollectionModel<Ticket> {
   edit(id: string, given: Edit, ticket: Ticket): Change {
     const before = this.#items.get(id);
     const saw = given.saw ?? this.siblingsOf(id);
-    const edit = 'fields' in given ? { before: before ?? given.initial ?? {}, ...given, saw } : { ...given, saw };
+    const creates = given.kind === 'set' && !given.undoes && before === undefined;
+    const edit =
+      'fields' in given ? { before: before ?? given.initial ?? {}, creates, ...given, saw } : { ...given, saw };
     const after = frozen(this.preview(id, edit));
     this.#setShown(id, after, false);
+    if (edit.overtakes?.length || (edit.creates && before)) this.#contested.add(id);
     const editing = this.#editingOf(id);
     const queued = edit.kind === 'delete' ? { edit, ticket, deletes: this.siblingsOf(id) } : { edit, ticket };
     editing.queue = appended(editing.queue, queued);
     this.#pending += 1;
-    if (before === undefined) return { id, edit, saw: [...saw, ...editing.writer.remains], before, after };
-    return { id, edit, saw, before: edit.implied ? patched(before, edit.implied) : before, after };
+    const since = edit.undoes ?? saw;
+    if (before === undefined) return { id, edit, saw: [...since, ...editing.writer.remains], before, after };
+    return { id, edit, saw: since, before: edit.implied ? patched(before, edit.implied) : before, after };
   }
 
   /**
@@ -229,17 +268,15 @@ export class CollectionModel<Ticket> {
     ticket: Ticket,
     maySkip: () => boolean,
   ): { change: Change; context: Context | undefined } | undefined {
-    // The author of a blind set has not seen the item, and means to create it.
-    if (edit.kind !== 'set' || edit.isBlind) return undefined;
+    if (edit.kind !== 'set' || edit.creates) return undefined;
     const fields = this.#items.get(id);
+    const change = { id, edit, saw: [], before: fields, after: fields };
+    const context = (): Context => this.#stored.get(id)?.context ?? emptyContext(this.#prefix + id);
+    if (edit.base && isSameJson(edit.base, edit.fields) && fields === undefined) return { change, context: context() };
     const { queue = [], flights = [] } = this.#editing.get(id) ?? {};
     if (fields === undefined || queue.length > 0 || !changesNothing(edit, fields) || !maySkip()) return undefined;
-    // A seed loses against every edit, so a set that confirms one must be stored ([COLL-14]).
-    if (this.siblingsOf(id).every(isSeedText)) return undefined;
-    const change = { id, edit, saw: [], before: fields, after: fields };
     const flight = flights.findLast(({ stage }) => stage !== 'overtaken');
-    if (flight === undefined)
-      return { change, context: this.#stored.get(id)?.context ?? emptyContext(this.#prefix + id) };
+    if (flight === undefined) return { change, context: context() };
     flight.followers.push({ edit: { before: fields, ...edit }, ticket });
     this.#pending += 1;
     return { change, context: undefined };
@@ -348,7 +385,7 @@ export class CollectionModel<Ticket> {
     if (tickets.length === 0) return { puts: [], refused };
 
     const key = this.#prefix + id;
-    const known = areSeeds(edits) ? undefined : this.#sparedPartOf(id);
+    const known = areSeeds(edits) ? undefined : this.#survivingPartOf(id);
     const stored = known && partOfStored(key, known, isReplaced);
     const undoesOwnSet = text === undefined && edits.some(({ kind }) => kind !== 'delete');
     // The item has come since the delete's call. Only the store can tell whether one of its later writes has brought it.
@@ -365,7 +402,7 @@ export class CollectionModel<Ticket> {
       put,
       text,
       replaces: stored?.dots ?? [],
-      spares: isBlindDelete(put) ? editing.writer.fromNowOn() : undefined,
+      survivesDelete: isBlindDelete(put) ? editing.writer.fromNowOn() : undefined,
       tickets,
       followers: [],
       attempts: 1,
@@ -373,7 +410,7 @@ export class CollectionModel<Ticket> {
     };
     // The watch shows no delete that replaces nothing.
     if (isSavedIn(stored ?? nothingStored, flight)) flight.stage = 'saved';
-    // The store reads the key before such a delete, which needs the network. Later puts do not wait for that, and the delete spares them ([DEL-13]).
+    // The store reads the key before such a delete, which needs the network. Later puts do not wait for that, and they survive the delete ([DEL-13]).
     if (isBlindDelete(put)) flight.stage = 'saved';
     editing.flights = appended(editing.flights, flight);
     if (errors.size > 0) this.#show(id);
@@ -399,7 +436,7 @@ export class CollectionModel<Ticket> {
   failed(put: ItemPut): { failed: Ticket[]; queued: Ticket[] } {
     const flight = this.#flightOf(put);
     const { id } = flight.put;
-    const withPut = readFields(this.siblingsOf(id)) ?? {};
+    const withPut = this.reader.read(this.siblingsOf(id)).fields ?? {};
     const editing = this.#editingOf(id);
     // Behind a later put, the followers would take back its edits.
     const followers =
@@ -407,7 +444,7 @@ export class CollectionModel<Ticket> {
     editing.queue.unshift(...followers);
     const failed = this.#end(flight);
     // A queued set or patch has counted on the fields of the failed put, and would leave them out of its own.
-    const names = changedFields(withPut, readFields(this.siblingsOf(id)) ?? {});
+    const names = changedFields(withPut, this.reader.read(this.siblingsOf(id)).fields ?? {});
     editing.queue = editing.queue.map(({ edit, ...queued }) => ({
       ...queued,
       edit: { ...edit, takenBack: [...(edit.takenBack ?? []), ...names] },
@@ -418,32 +455,43 @@ export class CollectionModel<Ticket> {
 
   /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
   siblingsOf(id: string): readonly string[] {
-    const { texts, dots } = this.#sparedPartOf(id) ?? nothingStored;
+    const { texts, dots } = this.#survivingPartOf(id) ?? nothingStored;
     const flight = unsavedOf(this.#editing.get(id)).at(-1);
-    if (flight === undefined) return texts;
+    const seed = this.#seeds.get(id);
+    if (flight === undefined) return seed === undefined || this.#stored.has(id) ? texts : [seed];
     const replaced = new Set<string | undefined>(flight.replaces);
     const others = texts.filter((_, at) => !replaced.has(dots[at]));
     return flight.text === undefined ? others : [flight.text, ...others];
   }
 
   /** The stored state without the versions that a delete under way will find. An edit that merged one of them would keep its fields. */
-  #sparedPartOf(id: string): StoredItem | undefined {
+  #survivingPartOf(id: string): StoredItem | undefined {
     const stored = this.#stored.get(id);
-    const spares = stored && this.#editing.get(id)?.flights.findLast((flight) => flight.spares)?.spares;
-    return spares ? partOfStored(this.#prefix + id, stored, spares) : stored;
+    const survivesDelete =
+      stored && this.#editing.get(id)?.flights.findLast((flight) => flight.survivesDelete)?.survivesDelete;
+    return survivesDelete ? partOfStored(this.#prefix + id, stored, survivesDelete) : stored;
+  }
+
+  #edited(id: string, before: Fields | undefined, edit: Edit): Fields | undefined {
+    const fields = editedFields(id, before, edit);
+    return fields && this.reader.upgraded(fields);
   }
 
   #show(id: string): void {
     const siblings = this.siblingsOf(id);
     const queue = this.#editing.get(id)?.queue ?? [];
-    let fields = readFields(siblings);
-    for (const { edit } of queue) {
+    // Only its put shows how an edit merges with versions that it has not seen.
+    const isOvertaken = queue.some(({ edit }) => !isCurrent(edit, siblings) || edit.overtakes || edit.creates);
+    let { fields, isPlain } = this.reader.read(isOvertaken ? this.rehearse(id) : siblings);
+    for (const { edit } of isOvertaken ? [] : queue) {
       try {
-        fields = editedFields(id, fields, edit);
+        fields = this.#edited(id, fields, edit);
       } catch {
         // The edit is refused when its turn comes.
       }
     }
+    if (isPlain) this.#contested.delete(id);
+    else this.#contested.add(id);
     this.#setShown(
       id,
       frozen(fields),
@@ -464,7 +512,7 @@ export class CollectionModel<Ticket> {
   #editingOf(id: string): Editing<Ticket> {
     const known = this.#editing.get(id);
     if (known) return known;
-    const editing = { writer: new ItemWriter(id, this.#editor), queue: [], flights: [] };
+    const editing = { writer: new ItemWriter(id, this.#editor, this.reader.migrate), queue: [], flights: [] };
     this.#editing.set(id, editing);
     return editing;
   }

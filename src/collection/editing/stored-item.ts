@@ -1,7 +1,7 @@
 /** What a tab knows of an item's key: the siblings, and the context that replaces them. Two such states merge as replicas do ([VER-2]). */
 import type { DecodeError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
-import { includes, without } from '../../core/dynamo/version/seen.ts';
+import { includes } from '../../core/dynamo/version/seen.ts';
 import { type Dotted, type KeyState, merge, nothing, partOf } from '../../core/dynamo/version/state.ts';
 import { dotName } from '../../core/ids.ts';
 import { decodeToken, encodeToken } from '../../wire/token.ts';
@@ -70,17 +70,6 @@ export const emptyContext = (key: string): Context => encodeToken(key, nothing);
 /** Whether the owners have neither a value nor a deletion: they have forgotten the key ([DEL-2]), or never had it. */
 export const isForgotten = (key: string, stored: StoredItem): boolean =>
   stored.texts.length === 0 && (decodeToken(stored.context, key) ?? nothing).seen.length === 0;
-
-/** Whether the key has seen a write that is no live version. */
-export function hasObsoleteWrites(key: string, { context }: StoredItem): boolean {
-  const { seen, live } = decodeToken(context, key) ?? nothing;
-  return (
-    without(
-      seen,
-      live.map(({ dot }) => dot),
-    ).length > 0
-  );
-}
 
 type TextVersion = Dotted & { readonly text: string };
 

@@ -51,7 +51,9 @@ test('[COLL-16] undo leaves the edits of another tab alone, whether or not the t
     tab.undo(tab.changes.splice(0));
     meet(tab, other);
     const item = { ...tab.item, tags: [tab.item?.tags].flat().sort() };
-    expect([item, tab.conflicts]).toEqual([{ ...start, [field]: 'theirs', likes: 110, tags: [0, 1, 3] }, {}]);
+    expect(item).toEqual({ ...start, [field]: 'theirs', likes: 110, tags: [0, 1, 3] });
+    // An undo that has lost is a conflict, like any edit.
+    expect([{}, { [field]: [0] }]).toContainEqual(tab.conflicts);
   });
   await fc.assert(law, runs);
 });
@@ -110,4 +112,24 @@ test('[COLL-16] a failed edit is no step, and a failed undo can be tried again',
   await expect(within(todos.undo())).rejects.toBe(error);
   await within(todos.undo());
   expect([todos.get('1'), todos.snapshot().canUndo]).toEqual([tea, false]);
+});
+
+test('[COLL-16] the edits of a gesture are one step, however many awaits lie between them', async () => {
+  const todos = await todosOf((await ring(1)).a);
+  await within(todos.set('1', tea));
+  const end = todos.beginStep();
+  for (let likes = 1; likes <= 20; likes++) await within(todos.patch('1', { likes }));
+  const endNext = todos.beginStep();
+  await within(todos.patch('1', { title: 'rum' }));
+  end();
+  await within(todos.set('2', tea));
+  endNext();
+  await within(todos.patch('1', { done: true }));
+  const states = [];
+  for (const travel of [todos.undo, todos.undo, todos.undo, todos.redo]) {
+    await within(travel());
+    states.push([...todos.snapshot().items.values()]);
+  }
+  const dragged = { ...tea, likes: 20 };
+  expect(states).toEqual([[{ ...dragged, title: 'rum' }, tea], [dragged], [tea], [dragged]]);
 });

@@ -1,15 +1,11 @@
 /**
  * Says how a counter has come to its value: each device's increments since its number was written ([COLL-42]). For that, a written
  * number records the sums of the devices whose increments it replaces. No merge depends on them.
- *
- *   "counted": [[name, stamp of the write, [[device, sum], …]], …]
  */
-import * as v from '../../wire/validation/valibot.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { type Counter, noIncrements, totalOf } from './counter.ts';
-import { stampSchema, sumSchema } from './counter-format.ts';
-import type { Item, Write } from './item.ts';
-import { deviceOf, stampText } from './stamp.ts';
+import type { Write } from './item.ts';
+import { deviceOf } from './stamp.ts';
 
 interface DeviceCount {
   /** Undefined for the increments whose devices the item does not name. */
@@ -34,7 +30,10 @@ export function countedIn(counter: Counter | undefined, value: unknown): Pick<Wr
 }
 
 /** The increments that add to the written number. If the write does not say whose it has replaced, they are one sum. */
-export function countsSince({ counted, countedBy = [] }: Write, counter: Counter = noIncrements): DeviceCount[] {
+export function countsSince(
+  { counted, countedBy = [] }: Pick<Write, 'counted' | 'countedBy'>,
+  counter: Counter = noIncrements,
+): DeviceCount[] {
   const [before, now] = [new Map(countedBy), sumsByDevice(counter)];
   const sumOf = (sums: Map<string, number>): number => [...sums.values()].reduce((total, sum) => total + sum, 0);
   const total = totalOf(counter);
@@ -51,34 +50,4 @@ function difference(one: number, other: number): number {
   if (Number.isInteger(one) && Number.isInteger(other)) return one - other;
   const digits = 12 - Math.ceil(Math.log10(Math.max(Math.abs(one), Math.abs(other))));
   return Number((one - other).toFixed(Math.min(100, Math.max(0, digits))));
-}
-
-export const countedSchema = v.array(
-  v.strictTuple([v.string(), stampSchema, v.array(v.strictTuple([v.string(), sumSchema]))]),
-);
-type StoredCounted = v.InferOutput<typeof countedSchema>;
-
-export const storedCounted = ({ fields, counters }: Item): StoredCounted =>
-  [...counters.keys()].flatMap((name) =>
-    (fields.get(name) ?? []).flatMap(
-      ({ stamp, countedBy }): StoredCounted => (countedBy ? [[name, stampText(stamp), countedBy]] : []),
-    ),
-  );
-
-export function readCounted({ fields }: Item, stored: StoredCounted): void {
-  for (const [name, stamp, countedBy] of stored) {
-    const writes = fields
-      .get(name)
-      ?.map((write) => (stampText(write.stamp) === stamp ? { ...write, countedBy } : write));
-    if (writes) fields.set(name, writes);
-  }
-}
-
-/** Makes room in an item that does not fit into a value. */
-export function forgetCounted({ fields }: Item): void {
-  for (const [name, writes] of fields)
-    fields.set(
-      name,
-      writes.map(({ countedBy: _, ...write }) => write),
-    );
 }

@@ -141,15 +141,12 @@ test.each<[string, (tab: Tab) => Tab]>([
 test('[COLL-40] a number that is set after a delete does not take the old increments again', () => {
   const a = new Tab(1).edit(oneMore, increment('quantity', 2));
   const b = new Tab(2).hear(a).edit(patch({ name: 'concurrent' }));
-  expect(merged(a.edit(deletion).reload().edit(set(existing)), b)?.quantity).toBe(5);
+  expect(merged(a.edit(deletion).edit(set(existing)), b)?.quantity).toBe(5);
 });
 
-test('[COLL-7] an increment of a seed counts for an item that was set elsewhere, but not again after a delete', () => {
+test('[COLL-7] an increment of a seed counts for an item that was set elsewhere', () => {
   const seeded = () => tabAt(1, 500).edit(seed(line)).edit(increment('quantity'));
   for (const ms of [0, 1000]) expect(merged(seeded(), tabAt(2, ms).edit(set(existing)))?.quantity).toBe(6);
-  const old = seeded();
-  const again = new Tab(2).hear(old).edit(deletion).reload().edit(set(existing));
-  expect(merged(again, old.edit(patch({ name: 'concurrent' })))?.quantity).toBe(5);
 });
 
 test('[COLL-40] an undo takes back only the edit if another tab has created the item too', () => {

@@ -3,7 +3,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Edit, editedFields, needsItem } from '../editing/edit.ts';
 import { deletion, id, increment, meet, patch, set, Tab, unset } from '../editing/model.fixture.ts';
-import { emptyItem, fieldsOf, type Item, mergeItems } from './item.ts';
+import { fieldsOf } from './field.ts';
+import { emptyItem, type Item, mergeItems } from './item.ts';
 import { readFields, readItem, textOf } from './item-format.ts';
 
 const runs = { seed: 58, numRuns: 100 };
@@ -38,7 +39,7 @@ function play(history: History, check?: (tab: Tab, edit: Edit) => () => void) {
     const tab = (tabs[by] ?? first).hear(tabs[hears] ?? first);
     if (tab.item === undefined && needsItem(edit)) continue;
     const checkAfter = check?.(tab, edit);
-    const put = tab.begin(edit);
+    const put = tab.begin(tab.informed(edit));
     if (fate === 'twice') tab.store(put);
     const receipt = tab.store(put);
     if (fate === 'failed') {
@@ -58,12 +59,14 @@ function play(history: History, check?: (tab: Tab, edit: Edit) => () => void) {
 test('[COLL-5] merging items is commutative, associative and idempotent, and the format keeps the result', async () => {
   const law = fc.property(historyOf(anyEdit), fc.tuple(fc.nat(), fc.nat(), fc.nat()), (history, picks) => {
     const { texts } = play(history);
-    const [a = emptyItem(), b = a, c = a] = picks.map((pick) => readItem([texts[pick % texts.length] ?? '']));
+    const [a = emptyItem(), b = a, c = a] = picks.map((pick) =>
+      mergeItems([readItem([texts[pick % texts.length] ?? '']) ?? emptyItem()]),
+    );
     const merge = (...items: Item[]) => mergeItems(items);
     expect(merge(a, b)).toEqual(merge(b, a));
     expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)));
     expect(merge(a, a)).toEqual(a);
-    expect(readItem([textOf(merge(a, b, c))])).toEqual(merge(a, b, c));
+    expect(merge(readItem([textOf(merge(a, b, c))]) ?? emptyItem())).toEqual(merge(a, b, c));
     expect(readFields([textOf(merge(a, b, c))])).toEqual(fieldsOf(merge(a, b, c)));
   });
   await fc.assert(law, runs);
@@ -93,7 +96,7 @@ test('[COLL-7] each stored increment counts once', async () => {
   await fc.assert(law, runs);
 });
 
-test('[COLL-6] a field has exactly the values that no later write has seen', async () => {
+test('[COLL-6] a field has exactly the values that no later write has read', async () => {
   const law = fc.property(historyOf(name.map((field) => patch({ [field]: 0 }))), (steps) => {
     const history = steps.map((step, at) => {
       const [field = ''] = step.edit.kind === 'patch' ? Object.keys(step.edit.fields) : [];

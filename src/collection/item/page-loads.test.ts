@@ -34,7 +34,7 @@ test('[COLL-31] [COLL-9] [COLL-5] increments count once in a bounded item, whene
     const [a = emptyItem(), b = a, c = a] = tabs.map(({ texts }) => readItem(texts));
     const merge = (...items: Item[]) => mergeItems(items);
     expect(merge(merge(a, b), c)).toEqual(merge(merge(c, b), a, a));
-    expect(readItem([textOf(merge(a, b, c))])).toEqual(merge(a, b, c));
+    expect(merge(readItem([textOf(merge(a, b, c))]) ?? emptyItem())).toEqual(merge(a, b, c));
     expect(textOf(merge(a, b, c)).length).toBeLessThan(6000);
     meet(...tabs);
     expect(tabs[0].item?.likes).toBe(turns.reduce((sum, { loads }) => sum + loads + 1, 0));
@@ -114,14 +114,14 @@ test('[COLL-9] a counter with too many devices folds the oldest share, and keeps
 
 test.each<[string, Edit]>([
   ['a replaced value', patch({ note: 'cold' })],
-  ['an undone value', { ...patch({ note: 'hot' }), isUndo: true }],
+  ['an undone value', { ...patch({ note: 'hot' }), undoes: [] }],
   ['a removed field', unset('note')],
   ['a removed element', { kind: 'remove', field: 'tags', value: 'green' }],
 ])('[COLL-30] %s does not return with a device that has missed many page loads', (_, edit) => {
   const [first, tablet] = tabsWith(tea);
   const phone = first.reload().edit(patch({ note: 'warm' }), { kind: 'add', field: 'tags', value: 'green' });
   tablet.hear(phone).edit(patch({ title: 'rum' }));
-  const later = afterLoads(phone.reload().edit(edit), 50);
+  const later = afterLoads(phone.reload().edit(edit.undoes ? { ...edit, undoes: phone.texts } : edit), 50);
   const expected = { ...later.item, title: 'rum' };
   expect([later.hear(tablet).item, later.conflicts]).toEqual([expected, {}]);
 });

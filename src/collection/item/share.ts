@@ -45,8 +45,8 @@ export function wholeShare(whole: Step): Share {
 }
 
 /** Groups those of one name. The oldest group comes first. */
-export function byName<T extends Step>(all: readonly T[]): Group<T>[] {
-  const groups = new Map<string, Group<T>>();
+export function byName<T extends Step>(all: readonly T[]): NonEmpty<T>[] {
+  const groups = new Map<string, NonEmpty<T>>();
   for (const each of all) {
     const name = stampText(each.first);
     groups.set(name, [each, ...(groups.get(name) ?? [])]);
@@ -54,7 +54,7 @@ export function byName<T extends Step>(all: readonly T[]): Group<T>[] {
   return [...groups.values()].sort(([one], [other]) => compareStamps(one.first, other.first));
 }
 
-type Group<T> = readonly [T, ...T[]];
+type NonEmpty<T> = readonly [T, ...T[]];
 
 const laterStep = (one: Step, other: Step): Step => ((one.time - other.time || one.sum - other.sum) >= 0 ? one : other);
 
@@ -75,7 +75,7 @@ function furtherShare(one: Share, other: Share): Share {
 }
 
 /** Merges all at once: a step that one share has settled may lie in a gap of a further one. */
-export function mergeShares(all: Group<Share>): Share {
+export function mergeShares(all: NonEmpty<Share>): Share {
   const shares = all.filter((share) => !all.some((other) => givesWay(share, other)));
   const furthest = shares.reduce(furtherShare);
   const steps = shares.flatMap((share) => share.steps).filter((step) => !isSettled(furthest, step));

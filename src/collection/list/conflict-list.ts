@@ -1,44 +1,86 @@
-/** The conflicts of a collection's items ([COLL-46]). The invariant: each result stays the same object until it changes. */
+/** The conflicts of a collection's items, and which of them the application has read ([COLL-46]). Each result stays the same object until it changes. */
+import type { Losers } from '../item/field.ts';
 import { frozen, isSameJson } from '../json.ts';
 
-/** A value that does not show. `isOwn`: whether this device has written it. */
-export interface Loser {
-  readonly value: unknown;
-  readonly isOwn: boolean;
-}
-
-/** By field, latest first. No list is empty. */
-export type Losers = ReadonlyMap<string, readonly Loser[]>;
 export type Conflicts = Readonly<Record<string, readonly unknown[]>>;
+
+interface Known {
+  readonly losers: Losers;
+  readonly values: Conflicts;
+  /** Those of the values that `read` has returned. */
+  read?: Conflicts | undefined;
+}
 
 const none: Conflicts = Object.freeze({});
 
 export class ConflictList {
-  readonly #byId = new Map<string, { readonly losers: Losers; readonly values: Conflicts }>();
+  readonly #find: (id: string) => Losers;
+  readonly #byId = new Map<string, Known>();
+  /** A loop of edits reads no metadata until its result is asked for. */
+  readonly #stale = new Set<string>();
   #ids: readonly string[] | undefined;
+
+  constructor(find: (id: string) => Losers) {
+    this.#find = find;
+  }
+
+  /** Returns whether the conflicts may have changed. `isContested`: whether the item may have any now. */
+  changed(id: string, isContested: boolean): boolean {
+    const mayDiffer = isContested || this.#byId.has(id);
+    if (mayDiffer) this.#stale.add(id);
+    return mayDiffer;
+  }
 
   /** Sorted. It is a new array after each change of a conflict. */
   ids(): readonly string[] {
+    for (const id of this.#stale) this.#known(id);
     this.#ids ??= Object.freeze([...this.#byId.keys()].sort());
     return this.#ids;
   }
 
   losersOf(id: string): Losers {
-    return this.#byId.get(id)?.losers ?? new Map();
+    return this.#known(id)?.losers ?? new Map();
   }
 
   valuesOf(id: string): Conflicts {
-    return this.#byId.get(id)?.values ?? none;
+    return this.#known(id)?.values ?? none;
   }
 
-  /** Returns whether the item has or had conflicts. */
-  update(id: string, losers: Losers): boolean {
-    if (losers.size === 0 && !this.#byId.has(id)) return false;
-    if (isSameJson([...losers], [...this.losersOf(id)])) return true;
-    const values = Array.from(losers, ([field, all]) => [field, all.map(({ value }) => value)]);
-    if (losers.size === 0) this.#byId.delete(id);
-    else this.#byId.set(id, { losers, values: frozen(Object.fromEntries(values)) });
-    this.#ids = undefined;
-    return true;
+  /** Like `valuesOf`, for the application: its next write of a field ends these conflicts ([COLL-6]). */
+  read(id: string): Conflicts {
+    const known = this.#known(id);
+    if (known) known.read = known.values;
+    return known?.values ?? none;
   }
+
+  readOf(id: string): Conflicts | undefined {
+    return this.#byId.get(id)?.read;
+  }
+
+  #known(id: string): Known | undefined {
+    const known = this.#byId.get(id);
+    if (!this.#stale.delete(id)) return known;
+    const losers = this.#find(id);
+    const values = frozen(
+      Object.fromEntries(Array.from(losers, ([field, all]) => [field, all.map(({ value }) => value)])),
+    );
+    const isSame = isSameJson(values, known?.values ?? none);
+    if (!isSame) this.#ids = undefined;
+    if (losers.size === 0) this.#byId.delete(id);
+    else
+      this.#byId.set(id, {
+        losers,
+        values: known && isSame ? known.values : values,
+        read: known?.read && stillIn(known.read, values),
+      });
+    return this.#byId.get(id);
+  }
+}
+
+function stillIn(read: Conflicts, present: Conflicts): Conflicts {
+  const fields = Object.entries(present).map(([field, values]) => {
+    const ofField = Object.hasOwn(read, field) ? read[field] : [];
+    return [field, values.filter((value) => ofField?.some((each) => isSameJson(each, value)))] as const;
+  });
+  return Object.fromEntries(fields.filter(([, values]) => values.length > 0));
 }

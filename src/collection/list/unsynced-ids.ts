@@ -23,10 +23,6 @@ export class UnsyncedIds {
     });
   }
 
-  has(id: string): boolean {
-    return this.#places.has(id);
-  }
-
   /** The ids as they are now. It is the same function until they change. */
   version(): () => ReadonlySet<string> {
     this.#version ??= lazySetOf(this.#ids.version());

@@ -12,7 +12,7 @@ import type { Editor, EditPut, Writes } from '../../store/requests/writes.ts';
 import type { CollectionSnapshot } from '../api.ts';
 import type { Edit } from '../editing/edit.ts';
 import type { Change, CollectionModel, ItemPut } from '../editing/model.ts';
-import { emptyContext, type KeyVersions } from '../editing/stored-item.ts';
+import { emptyContext, isForgotten, type KeyVersions, type StoredItem, storedItemOf } from '../editing/stored-item.ts';
 import { collectionLimits as limits } from '../limits.ts';
 
 export interface DriverEvents {
@@ -82,18 +82,18 @@ export class CollectionDriver implements Editor {
   }
 
   /** Asks the owners of an item. */
-  read(id: string): Promise<KeyVersions & { readonly quorum: 'met' | 'under' }> {
+  #read(id: string): Promise<KeyVersions & { readonly quorum: 'met' | 'under' }> {
     return this.#bytes.get(this.#prefix + id, { signal: this.#stopper.signal });
   }
 
   /** Waits for an item that the tab does not have, unless its owners lack it too. */
   async find(id: string): Promise<void> {
     let isOver = false;
-    const isMissing = (): boolean => !isOver && !this.model.items.has(id) && this.model.siblingsOf(id).length === 0;
+    const isMissing = (): boolean => !isOver && this.model.lacks(id);
     const ask = async (): Promise<void> => {
-      const { values, quorum } = await this.read(id);
+      const { values, quorum } = await this.#read(id);
       if (values.length === 0 && quorum === 'met') return;
-      await this.whileLoading(isMissing);
+      await this.#whileLoading(isMissing);
       if (values.length > 0) await this.#whileOnItsWay(isMissing);
     };
     try {
@@ -104,16 +104,24 @@ export class CollectionDriver implements Editor {
     }
   }
 
-  whileLoading(condition: () => boolean): Promise<void> {
+  #whileLoading(condition: () => boolean): Promise<void> {
     return this.#whileTrue(() => this.#status === 'loading' && condition());
   }
 
-  /** Waits until the watch has brought the versions that a read has found. */
-  async catchUp(id: string, { context }: KeyVersions): Promise<void> {
+  /** The state of a key that the tab does not know, once the watch has brought its values. Undefined if it was never written, or cannot be read. */
+  async lookUp(id: string): Promise<StoredItem | undefined> {
     const key = this.#prefix + id;
-    await this.#whileOnItsWay(
-      () => !hasSeen(key, this.model.storedItems.get(id)?.context ?? emptyContext(key), context),
-    );
+    const known = (): StoredItem | undefined => this.model.storedItems.get(id);
+    const versions = await this.#read(id).catch(() => undefined);
+    const found = versions && storedItemOf(key, versions);
+    if (found === undefined || isForgotten(key, found)) {
+      // The read has not waited for slow nodes, which may yet bring the item.
+      if (versions?.quorum === 'under') await this.#whileLoading(() => known() === undefined);
+      return undefined;
+    }
+    if (found.texts.length > 0)
+      await this.#whileOnItsWay(() => !hasSeen(key, known()?.context ?? emptyContext(key), found.context));
+    return found;
   }
 
   /** The item is on its way through the replica, or has just been deleted. While further items come, it may be among them. */

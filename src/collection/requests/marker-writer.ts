@@ -1,19 +1,10 @@
-/** Reads and puts the markers of a collection: the tombstones of seeds ([COLL-14]), and the oldest version that may edit ([COLL-18]). */
+/** Puts the markers of a collection that no edit makes: the tombstones that seeds need ([COLL-14]), and the oldest version that may edit ([COLL-18]). */
 import type { ByteStore } from '../../api/api.ts';
 import { utf8Of } from '../../core/basics/utf8.ts';
 import type { CollectionSnapshot } from '../api.ts';
-import {
-  emptyContext,
-  joinStored,
-  type KeyVersions,
-  partOfStored,
-  type StoredItem,
-  storedItemOf,
-} from '../editing/stored-item.ts';
+import { emptyContext, type StoredItem } from '../editing/stored-item.ts';
 import { OutdatedError } from '../errors.ts';
-import { isSeedText } from '../item/item-format.ts';
 import { minVersionId, minVersionIn, minVersionText, tombstone } from '../item/markers.ts';
-import { Seeds } from './seeds.ts';
 
 interface Versions {
   readonly version?: number | undefined;
@@ -25,12 +16,9 @@ export class MarkerWriter {
   readonly #prefix: string;
   readonly #stored: ReadonlyMap<string, StoredItem>;
   readonly #failed: (error: unknown, id: string) => void;
-  readonly #seeds = new Seeds();
   readonly #version: number;
   /** The `minVersion` that this page has yet to declare. */
   #undeclared: number | undefined;
-  #isLive = false;
-  #lastPut: Promise<unknown> = Promise.resolve();
   /** Why this page may not edit. */
   outdated: OutdatedError | undefined;
 
@@ -49,66 +37,36 @@ export class MarkerWriter {
     this.#undeclared = minVersion;
   }
 
-  seeded(id: string): void {
-    this.#seeds.add(this.#prefix + id);
-    this.changed(id);
-  }
-
-  wroteSeed(id: string): void {
-    this.#seeds.wrote(this.#prefix + id);
-  }
-
   changed(id: string): void {
-    const stored = !this.#seeds.isEmpty && this.#stored.get(id);
-    if (stored && this.#seeds.needsTombstone(this.#prefix + id, stored)) this.#put(id, tombstone);
-    else if (stored) this.#joinSeeds(id, stored);
     if (id !== minVersionId) return;
     const minVersion = this.#minVersion();
     if (minVersion <= this.#version) this.outdated = undefined;
     else this.outdated ??= new OutdatedError(this.#version, minVersion);
   }
 
-  #joinSeeds(id: string, stored: StoredItem): void {
-    const key = this.#prefix + id;
-    const joined = this.#seeds.joined(key, stored);
-    if (joined !== undefined) this.#put(id, joined, partOfStored(key, stored, isSeedText));
-  }
-
-  /** Takes the result of a get of a seeded key. Resolves when the tombstones that are due have been put. */
-  read(id: string, versions: KeyVersions): Promise<unknown> {
-    const key = this.#prefix + id;
-    const [known, found] = [this.#stored.get(id), storedItemOf(key, versions)];
-    const stored = known ? joinStored(key, known, found) : found;
-    if (this.#seeds.needsTombstone(key, stored)) this.#put(id, tombstone, stored);
-    return this.#lastPut;
+  /** Takes the state of a key that a seed has found. The store forgets a deletion, and a later seed would then bring the item back. */
+  async markIfDeleted(id: string, stored = this.#stored.get(id)): Promise<void> {
+    if (stored?.texts.length === 0) await this.#put(id, tombstone, stored);
   }
 
   setStatus(status: CollectionSnapshot<unknown>['status']): void {
-    // If a read fails, the next one comes when the collection is live again.
-    if (status === 'live' && !this.#isLive) this.#readSeeds().catch(() => undefined);
-    this.#isLive = status === 'live';
     if (status === 'loading') return;
     const minVersion = this.#undeclared;
     this.#undeclared = undefined;
-    if (minVersion && minVersion > this.#minVersion()) this.#put(minVersionId, minVersionText(minVersion));
-  }
-
-  /** A watch does not tell of the deletion of a version that it has never yielded. A get does. */
-  async #readSeeds(): Promise<void> {
-    for (const key of this.#seeds.keys()) {
-      const id = key.slice(this.#prefix.length);
-      if (this.#stored.get(id)?.texts.every(isSeedText)) void this.read(id, await this.#bytes.get(key));
-    }
+    if (minVersion && minVersion > this.#minVersion()) void this.#put(minVersionId, minVersionText(minVersion));
   }
 
   #minVersion(): number {
     return Math.max(1, ...(this.#stored.get(minVersionId)?.texts.map(minVersionIn) ?? []));
   }
 
-  /** If the put fails, the next opening makes it again. */
-  #put(id: string, text: string, replaced = this.#stored.get(id)): void {
+  /** If the put fails, the next opening makes it again. A read-only store refuses it with a TypeError, and leaves it to other devices. */
+  async #put(id: string, text: string, replaced = this.#stored.get(id)): Promise<void> {
     const key = this.#prefix + id;
-    const context = replaced?.context ?? emptyContext(key);
-    this.#lastPut = this.#bytes.put(key, utf8Of(text), { context }).catch((error: unknown) => this.#failed(error, id));
+    try {
+      await this.#bytes.put(key, utf8Of(text), { context: replaced?.context ?? emptyContext(key) });
+    } catch (error) {
+      if (!(error instanceof TypeError)) this.#failed(error, id);
+    }
   }
 }

@@ -16,8 +16,8 @@ export class PendingEdit {
   forget: (() => void) | undefined;
   /** Runs when the edit has succeeded, and makes the caller's result. */
   finish: ((receipt: Receipt) => Outcome | Promise<Outcome>) | undefined;
-  /** Runs when the edit has failed. Resolves if that does not matter, and otherwise rejects with the error. */
-  recover: ((error: unknown) => Promise<Outcome>) | undefined;
+  /** Whether another edit has made this one, and reports its failure. */
+  isInner = false;
   /** The edits whose place this one has taken. They end as it does ([COLL-34]). */
   replaced: readonly Call[] | undefined;
 
@@ -75,8 +75,7 @@ export class PendingEdits {
     if (edit === undefined) return;
     edit.forget?.();
     this.#end(call);
-    if (edit.recover) edit.resolve(edit.recover(error));
-    else edit.reject(error);
+    edit.reject(error);
     this.#events.failed(edit, error);
   }
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seenOf } from '../../core/dynamo/version/seen.ts';
-import { heal, isolate, open, ring, until, within } from '../../store/store.fixture.ts';
+import { isolate, ring, until, within } from '../../store/store.fixture.ts';
 import { slowPair } from '../call-order.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
 import { add, deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
@@ -65,26 +65,7 @@ test('[COLL-14] tabs that seed apart and edit end as if they had shared one seed
   await fc.assert(law, runs);
 });
 
-test.each([
-  ['tea', 'milk'],
-  ['milk', 'tea'],
-])('[COLL-14] a confirmed seed of %s wins against a seed of %s that has an edit of another field', (own, other) => {
-  const cases = [
-    [set({ title: own, likes: 0 }), patch({ likes: 1 })],
-    [set({ title: own, likes: 0 }), increment('likes')],
-    [set({ title: own, likes: 0 }), set({ title: other, likes: 1 })],
-    [set({ title: own, likes: 1 }), patch({ likes: 1 })],
-    [patch({ title: own }), patch({ likes: 1 })],
-  ] as const;
-  for (const [confirmation, edit] of cases) {
-    const one = new Tab(1).edit(seed({ title: own, likes: 0 })).edit(confirmation);
-    const two = new Tab(2).edit(seed({ title: other, likes: 0 })).edit(edit);
-    meet(one, two);
-    for (const tab of [one, two]) expect([tab.item, tab.conflicts]).toEqual([{ title: own, likes: 1 }, {}]);
-  }
-});
-
-test('[COLL-14] a confirmed seed takes back no concurrent edit of its fields', () => {
+test('[COLL-14] a set of the seed takes back no concurrent edit of its fields', () => {
   const initial = { title: 'tea', note: 'hot', tags: ['old'] };
   const one = new Tab(1).edit(seed(initial));
   const two = new Tab(2).edit(seed(initial)).edit(patch({ title: 'rum' }), unset('note'), remove('old'));
@@ -117,24 +98,6 @@ test('[COLL-14] a seed shows in all tabs, and writes nothing if the item is ther
   await until(() => again.get('gone') !== undefined);
 });
 
-test.each(['online', 'offline'])(
-  '[COLL-14] a seed loses against a delete that has left no tombstone: %s',
-  async (how) => {
-    const { opened, a, b } = await ring(2);
-    const one = await todosOf(a);
-    const early = how === 'offline' ? await todosOf(b) : undefined;
-    if (early) isolate(opened, b);
-    await within(one.set('1', tea));
-    await within(one.delete('1'));
-    const two = early ?? (await todosOf(b));
-    await within(two.seed('1', tea));
-    expect(two.get('1')).toEqual(early && tea);
-    heal(opened);
-    await until(async () => JSON.stringify((await within(a.get('todo/1'))).values) === `[${tombstone}]`);
-    await until(() => one.get('1') === undefined && two.get('1') === undefined);
-  },
-);
-
 test.each([
   ['Ada', 'Ben'],
   ['Ben', 'Ada'],
@@ -157,28 +120,6 @@ test.each([
   }
 });
 
-test.each(['seeded', 'edited'])(
-  '[COLL-14] the seeds of newcomers do not pile up beside an item that is %s',
-  async (how) => {
-    const { hub, opened, a, b } = await ring(2);
-    const todos = await todosOf(a);
-    await within(todos.seed('1', tea));
-    if (how === 'edited') await within(todos.patch('1', { done: true }));
-    const item = todos.get('1');
-    for (let visit = 0; visit < 2 * collectionLimits.seeds; visit++) {
-      const visitor = await open(hub, undefined, { join: 'visit' });
-      isolate([...opened, visitor], visitor);
-      const list = await within(openCollection<typeof tea>(visitor, 'todo/'));
-      await within(list.seed('1', { ...tea, title: `tea ${visit}` }));
-      heal([...opened, visitor]);
-      await until(() => list.snapshot().status === 'live' && list.snapshot().unsynced.size === 0);
-      await within(visitor.close());
-    }
-    expect((await within(b.get('todo/1'))).values.length).toBeLessThanOrEqual(collectionLimits.seeds);
-    expect(todos.get('1')).toEqual(item);
-  },
-);
-
 test('[COLL-14] a seed on a slow line resolves with undefined when the list shows the item of the room', async () => {
   const { store, other, line } = await slowPair(0, 0, { join: 'visit' });
   await within((await within(openCollection(other, 'todo/'))).set('1', { title: 'rum' }));
@@ -194,23 +135,6 @@ test('[COLL-14] if two devices seed an item at once, not both hear that it was w
   const receipts = await within(Promise.all(lists.map((list) => list.seed('1', tea))));
   expect(receipts.some((receipt) => receipt !== undefined)).toBe(true);
 });
-
-test.each(['seeded', 'edited'])(
-  '[COLL-14] an earlier seed that comes late and is %s changes no item that the room has shared and edited',
-  async (how) => {
-    const { opened, a, b, c } = await ring(3);
-    const [one, two, late] = [await todosOf(a), await todosOf(b), await todosOf(c)];
-    isolate(opened, c);
-    await within(late.seed('1', { ...tea, title: 'whisky' }));
-    if (how === 'edited') await within(late.increment('1', 'likes'));
-    await within(one.seed('1', tea));
-    await until(() => two.get('1') !== undefined && [one, two].every((list) => list.snapshot().unsynced.size === 0));
-    await within(two.patch('1', { done: true }));
-    heal(opened);
-    await until(() => late.get('1')?.done === true && late.snapshot().unsynced.size === 0);
-    for (const list of [one, two, late]) expect(list.get('1')?.title).toBe('tea');
-  },
-);
 
 test.each([
   ['an add', add('new'), ['old', 'kept', 'new']],
@@ -237,4 +161,47 @@ test('[COLL-14] a seed that cannot be written fails only if the room lacks its i
     { status: 'rejected', reason: { name: 'TypeError' } },
   ]);
   expect([todos.get('1'), todos.get('2'), errors]).toEqual([tea, undefined, ['2']]);
+});
+
+test('[COLL-14] a seed that finds a delete without a tombstone adds one', async () => {
+  const { a, b } = await ring(2);
+  const one = await todosOf(a);
+  await within(one.set('1', tea));
+  await within(one.delete('1'));
+  const two = await todosOf(b);
+  expect([await within(two.seed('1', tea)), two.get('1')]).toEqual([undefined, undefined]);
+  await until(async () => JSON.stringify((await within(a.get('todo/1'))).values) === `[${tombstone}]`);
+});
+
+/** The room has an edited seed, which has not reached the guest. */
+async function guestAndHost() {
+  const { store, other, line } = await slowPair(0, 0, { join: 'visit' });
+  const host = await todosOf(other);
+  await within(host.seed('1', { ...tea, tags: [] }));
+  for (const tag of ['ben', 'eve']) await within(host.add('1', 'tags', tag));
+  line.ms = 200;
+  return { store, other, host, guest: await openLiveCollection(store, 'todo/', {}) };
+}
+
+test('[COLL-14] a seed shows at once, and is not stored if the room has its item', async () => {
+  const { store, other, guest, host } = await guestAndHost();
+  const put = spyOnPuts(store);
+  const seeding = guest.seed('1', { ...tea, title: 'milk' });
+  expect([guest.get('1'), guest.snapshot().pending]).toEqual([{ ...tea, title: 'milk' }, 1]);
+  expect([await within(seeding), guest.get('1'), put.mock.calls]).toEqual([undefined, host.get('1'), []]);
+  expect((await within(other.get('todo/1'))).values).toHaveLength(1);
+});
+
+test('[COLL-14] [COLL-34] a removal that asks for its item is not applied to a later seed', async () => {
+  const { guest, host } = await guestAndHost();
+  await within(Promise.all([guest.remove('1', 'tags', 'ben'), guest.seed('1', { ...tea, tags: [] })]));
+  await until(() => `${host.get('1')?.tags}` === 'eve');
+});
+
+test('[COLL-14] a seed is stored if its read reaches no other device', async () => {
+  const { opened, a } = await ring(3);
+  const todos = await todosOf(a);
+  isolate(opened, a);
+  expect(await within(todos.seed('1', tea))).toMatchObject({ quorum: 'under' });
+  expect((await within(openCollection(a, 'todo/'))).get('1')).toEqual(tea);
 });

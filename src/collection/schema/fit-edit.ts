@@ -1,23 +1,12 @@
 /** Fits an edit to the schema. The invariant: the edited item is valid, and each tab with this schema reads it alike ([COLL-19]). */
 
 import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
-import { elementChangeOf } from '../editing/element-change.ts';
 import { InvalidItemError } from '../errors.ts';
-import {
-  changedFields,
-  differingFields,
-  type Fields,
-  fieldOf,
-  isIdenticalJson,
-  isRecord,
-  isSameJson,
-  omitted,
-  patched,
-  picked,
-} from '../json.ts';
+import { isAppend } from '../item/arrays.ts';
+import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from '../json.ts';
 import { withDefaults } from './defaults.ts';
 import { withHidden, withUnseen } from './hidden-fields.ts';
-import { isIdenticalOutput, isSameOutput } from './same-output.ts';
+import { isSameOutput } from './same-output.ts';
 import { type Checking, readsAs } from './schema.ts';
 
 export interface Fitted {
@@ -44,16 +33,16 @@ export function* fitEdit(id: string, given: Edit, current: Fields | undefined, o
 }
 
 /**
- * Tells what the user has changed by a set or a patch from what the schema has filled in. A default is stored as a weak write, and
+ * Tells what the user has changed by a set or a patch from what the schema has filled in. A default is stored as such, and
  * alone it makes no put ([COLL-32]). `given`: the edited fields without defaults.
  */
 function withImpliedDefaults(fitted: Fitted, given: Fields, current: Fields, shown: Fields): Fitted {
   const { edit, fields, item } = fitted;
   if (edit.kind !== 'set' && edit.kind !== 'patch') return fitted;
   const isDefault = (name: string): boolean =>
-    isIdenticalJson(fieldOf(given, name), fieldOf(current, name)) ||
-    [given, Object(item)].every((each) => isIdenticalOutput(fieldOf(each, name), fieldOf(shown, name)));
-  const changed = changedFields(fields, current);
+    isSameJson(fieldOf(given, name), fieldOf(current, name)) ||
+    [given, Object(item)].every((each) => isSameOutput(fieldOf(each, name), fieldOf(shown, name)));
+  const changed = differingFields(fields, current);
   const defaults =
     edit.kind === 'set'
       ? picked(
@@ -63,11 +52,11 @@ function withImpliedDefaults(fitted: Fitted, given: Fields, current: Fields, sho
       : {};
   if (edit.kind === 'set' && changed.every((name) => Object.hasOwn(defaults, name)))
     return { edit: { ...edit, fields: current }, fields: current, item: shown };
-  // The elements of an array that only a default gives are changed from that default.
+  // An append to an array that only a default gives begins with that default.
   const arrays = changed.filter((name) => !Object.hasOwn(current, name) && Array.isArray(fieldOf(shown, name)));
   const starts = picked(
     shown,
-    arrays.filter((name) => elementChangeOf(fieldOf(shown, name), fieldOf(fields, name))),
+    arrays.filter((name) => isAppend(fieldOf(shown, name), fieldOf(fields, name))),
   );
   const filled: Fields = { ...JSON.parse(JSON.stringify(starts)), ...defaults };
   if (Object.keys(filled).length === 0) return fitted;
@@ -78,7 +67,7 @@ function withImpliedDefaults(fitted: Fitted, given: Fields, current: Fields, sho
 function* aimed(edit: Edit, current: Fields | undefined, output: unknown): Checking<Edit> {
   if (current === undefined) return edit;
   if (edit.kind === 'set' && output === undefined)
-    return { ...edit, fields: yield* withUnseen(edit.fields, current), isBlind: true };
+    return { ...edit, fields: yield* withUnseen(edit.fields, current), overtakes: Object.keys(edit.fields) };
   if (!('field' in edit) || edit.kind === 'unset' || !isRecord(output)) return edit;
   const [stored, shown] = [fieldOf(current, edit.field), fieldOf(output, edit.field)];
   // A field that only a default gives is edited from that default.

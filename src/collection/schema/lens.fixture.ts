@@ -1,10 +1,10 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { Edit } from '../editing/edit.ts';
 import { id, Tab } from '../editing/model.fixture.ts';
+import type { Migrate } from '../item/upgrade.ts';
 import type { Fields } from '../json.ts';
 import { ItemLens } from './item-lens.ts';
 import type { Eventually } from './schema.ts';
-import type { Migrate } from './upgrade.ts';
 
 function atOnce<T>(value: Eventually<T>): T {
   if (value instanceof Promise) throw new Error('the schema of a page must be synchronous');
@@ -16,8 +16,8 @@ export class Page extends Tab {
   readonly #lens: ItemLens<Fields>;
 
   constructor(number: number, schema?: StandardSchemaV1<unknown, Fields>, migrate?: Migrate, device?: string) {
-    super(number, device);
-    this.#lens = new ItemLens(this.model, schema, migrate);
+    super(number, device, migrate);
+    this.#lens = new ItemLens(this.model, schema);
   }
 
   /** Undefined if there is no item, or if it is invalid. */
@@ -30,10 +30,6 @@ export class Page extends Tab {
   get listed(): Fields | undefined {
     const checked = this.item && atOnce(this.#lens.check(id, this.item));
     return (checked?.error ? checked.standIn : checked)?.item;
-  }
-
-  override get conflicts(): Fields {
-    return this.#lens.conflicts(id);
   }
 
   /** `shown`: the item that the application has. It differs from each reading if a default is random. */

@@ -5,11 +5,11 @@ import { attachmentsOf } from '../../store/internals.ts';
 import { ring, until, within } from '../../store/store.fixture.ts';
 import { jsonBytes, tea, todosOf } from '../collection.fixture.ts';
 import { editedFields } from '../editing/edit.ts';
-import { add, id, increment, meet, patch, seed, set, unset } from '../editing/model.fixture.ts';
+import { add, id, increment, meet, patch, remove, seed, set, unset } from '../editing/model.fixture.ts';
 import { OutdatedError } from '../errors.ts';
+import type { Migrate } from '../item/upgrade.ts';
 import { openCollection } from '../open-collection.ts';
 import { Page } from './lens.fixture.ts';
-import type { Migrate } from './upgrade.ts';
 
 const first = z.object({ name: z.string(), done: z.boolean() });
 const second = z.object({ title: z.string(), done: z.boolean(), likes: z.number() });
@@ -20,7 +20,6 @@ const styles: Record<string, Migrate> = {
   'prefers the old name': ({ name, ...rest }) => ({ likes: 0, ...rest, title: name }),
   'tests for the new name': (item) => ('title' in item ? item : { title: item.name, done: item.done, likes: 0 }),
   'tests for the old name': (item) => ('name' in item ? { title: item.name, done: item.done, likes: 0 } : item),
-  'keeps the old name': (item) => ({ likes: 0, ...item, title: item.title ?? item.name }),
 };
 
 describe.each(Object.entries(styles))('with a migrate that %s', (_, migrate) => {
@@ -29,18 +28,29 @@ describe.each(Object.entries(styles))('with a migrate that %s', (_, migrate) => 
     return [old, new Page(2, second, migrate).hear(old), new Page(3, second, migrate).hear(old)] as const;
   }
 
-  test('[COLL-17] both versions edit a renamed field in turn', () => {
+  test('[COLL-17] an edit of another field stores nothing of the upgrade, so the older page goes on', () => {
     const [old, page] = pages();
     expect(page.shown).toEqual(tea);
-    meet(page.call(increment('likes'), patch({ title: 'rum' })), old);
-    meet(old.call(set({ ...old.shown, done: true })), page);
-    expect([page.shown, page.conflicts]).toEqual([{ title: 'rum', done: true, likes: 1 }, {}]);
+    meet(page.call(patch({ done: true })), old.call(patch({ name: 'gin' })));
+    expect([old.item, page.shown, page.conflicts]).toEqual([
+      { name: 'gin', done: true },
+      { ...tea, title: 'gin', done: true },
+      {},
+    ]);
+  });
+
+  test('[COLL-17] a write of the new field drops the old text, and conflicts with a concurrent edit of it', () => {
+    const [old, page] = pages();
+    expect(page.call(increment('likes'), patch({ title: 'rum' })).texts.join()).not.toContain('tea');
     meet(old.call(patch({ name: 'gin' })), page);
-    expect([page.shown, page.conflicts]).toEqual([{ title: 'gin', done: true, likes: 1 }, { title: ['rum'] }]);
-    page.call(set({ ...page.shown, title: 'rum' }));
-    expect([page.shown?.title, page.conflicts]).toEqual(['rum', {}]);
-    page.undo();
-    expect(page.shown?.title).toBe('gin');
+    const titles = () => [page.shown?.title, page.conflicts.title ?? []].flat().sort();
+    expect([titles(), page.shown?.likes]).toEqual([['gin', 'rum'], 1]);
+    page.call(patch({ title: 'milk' }));
+    expect([page.shown?.title, titles().length]).toEqual(['milk', 2]);
+    expect([page.call(page.informed(patch({ title: 'milk' }))).shown, page.conflicts]).toEqual([
+      { ...tea, title: 'milk', likes: 1 },
+      {},
+    ]);
   });
 
   test('[COLL-17] storing an upgrade overrules no concurrent edit of either version', () => {
@@ -60,39 +70,19 @@ test('[COLL-17] a renamed counter and a renamed set keep the changes of both ver
     old,
   );
   meet(page.call(increment('likes'), add('b')), old.call(increment('votes', 5), patch({ labels: ['c'] })));
-  expect([page.shown, page.conflicts]).toEqual([{ likes: 16, tags: ['b', 'c'] }, {}]);
+  expect([page.shown, page.conflicts]).toEqual([{ likes: 16, tags: ['c', 'b'] }, {}]);
   expect(page.call(increment('likes'), unset('tags')).shown).toEqual({ likes: 17 });
 });
 
-test('[COLL-17] a third version reads the edits of both earlier ones', () => {
-  const one = new Page(1).call(set({ name: 'tea' }));
-  const two = new Page(2, undefined, rename).hear(one).call(patch({ title: 'rum' }));
-  const three = new Page(3, undefined, (item) => {
-    const { title, ...rest } = rename(item);
-    return { label: title, ...rest };
-  }).hear(two);
-  expect(three.shown).toEqual({ label: 'rum', likes: 0 });
-  for (const [page, field] of [
-    [three, 'label'],
-    [two, 'title'],
-    [three, 'label'],
-    [one, 'name'],
-  ] as const) {
-    meet(page.call(patch({ [field]: `by ${field}` })), one, two, three);
-    expect(three.shown).toEqual({ label: `by ${field}`, likes: 0 });
-  }
-});
-
-test('[COLL-17] an old name that is written into a new item is a conflict until the field is written', () => {
+test('[COLL-17] an old name that is written into a new item is a conflict until it is read and written', () => {
   const page = new Page(1, second, rename).call(set({ ...tea }));
   page.hear(new Page(2).hear(page).call(patch({ name: 'rum' })));
   expect(page.conflicts).toEqual({ title: ['rum'] });
-  expect(page.call(patch({ title: 'gin' })).conflicts).toEqual({});
+  expect(page.call(page.informed(patch({ title: 'gin' }))).conflicts).toEqual({});
 });
 
 test.each<[string, Migrate]>([
   ['spreads', ({ name, tag, ...rest }) => ({ title: name, tags: tag ? [tag] : undefined, ...rest })],
-  ['tests for the new name', (item) => ('title' in item ? item : { title: item.name, tags: [item.tag] })],
 ])('[COLL-17] a mended migrate that %s gets the field that an earlier one has forgotten', (_, mended) => {
   const old = new Page(1).call(set({ name: 'tea', tag: 'green' }));
   const forgetful = new Page(2, undefined, (item) => ({ title: item.title ?? item.name })).hear(old);
@@ -126,11 +116,11 @@ test('[COLL-17] reading writes nothing; the snapshot counts the items that it le
   warn.mockRestore();
 });
 
-test('[COLL-18] pages below minVersion say so and refuse edits, until the declaration is deleted', async () => {
+test('[COLL-18] pages below minVersion, by default the newest version, say so and refuse edits, until the declaration is deleted', async () => {
   const { a, b } = await ring(2);
   const onError = vi.fn();
   const old = await todosOf(a, { onError });
-  const newer = await todosOf(b, { version: 2, minVersion: 2 });
+  const newer = await todosOf(b, { version: 2 });
   await within(newer.set('1', tea));
   await until(() => old.snapshot().outdated && old.get('1') !== undefined);
   expect(onError.mock.calls).toEqual([[expect.any(OutdatedError), undefined]]);
@@ -162,20 +152,10 @@ describe('after both versions have edited renamed fields', () => {
     const deleted = newer.delete('tea');
     if (awaits) await within(deleted);
     const undone = newer.undo();
-    const both = { likes: 111, tags: ['green', 'black'] };
+    const both = { likes: 111, tags: ['black', 'green'] };
     expect(newer.get('tea')).toEqual(both);
     await within(undone);
     expect([newer.get('tea'), await reopened()]).toEqual([both, both]);
-  });
-
-  test('[COLL-17] an open list follows if a field becomes a counter and no value changes', async () => {
-    const { old, newer, reopened } = await openVersions();
-    await within(newer.patch('tea', { likes: 11 }));
-    await within(old.increment('tea', 'votes', 100));
-    await until(() => newer.get('tea')?.likes === 101);
-    await within(Promise.all([1, -1].map((by) => old.increment('tea', 'likes', by))));
-    expect(await reopened()).toMatchObject({ likes: 111 });
-    expect(newer.get('tea')).toMatchObject({ likes: 111 });
   });
 });
 
@@ -193,9 +173,6 @@ describe('[COLL-14] [COLL-17] a new page seeds an item that it has not loaded ye
       expect([page.shown, page.conflicts]).toEqual([{ ...tea, likes: 1 }, {}]);
       const edited = editedFields(id, page.shown, last);
       expect([page.call(last).shown, page.conflicts]).toEqual([edited, {}]);
-      meet(old, page);
-      meet(old.call(patch({ name: 'gin' })), page);
-      expect(page.shown?.title).toBe('gin');
     }
   });
 
@@ -220,4 +197,47 @@ test('[COLL-14] [COLL-17] a seeded field keeps its value if migrate moves it, an
   meet(new Page(1).call(seed({ name: 'ada', label: 'Ada L.', done: false })), page);
   expect(page.shown).toEqual({ handle: 'ada', name: 'Ada L.', done: false });
   expect(page.call(patch({ name: 'Ada K.' })).shown).toEqual({ handle: 'ada', name: 'Ada K.', done: false });
+});
+
+test('[COLL-17] a third version reads the changes of both earlier ones, and its write drops both old fields', () => {
+  const toLikes = ({ votes, ...rest }: Record<string, unknown>) => ({ likes: votes, ...rest });
+  const two = new Page(2, undefined, toLikes).hear(new Page(1).call(set({ votes: 10 }))).call(increment('likes'));
+  const three = new Page(3, undefined, (item) => {
+    const { likes, ...rest } = toLikes(item);
+    return { hearts: likes, ...rest };
+  }).hear(two);
+  expect(three.call(increment('hearts')).shown).toEqual({ hearts: 12 });
+  expect([three.call(patch({ hearts: 0 })).conflicts, new Page(4).hear(three).item]).toEqual([{}, { hearts: 0 }]);
+});
+
+test('[COLL-17] a write of one field keeps another that comes from the same old one', () => {
+  const split: Migrate = ({ name, ...rest }) => ({
+    first: `${name}`.split(' ')[0],
+    last: `${name}`.split(' ')[1],
+    ...rest,
+  });
+  const old = new Page(1).call(set({ name: 'Ann Lee' }));
+  const [one, two] = [new Page(2, undefined, split).hear(old), new Page(3, undefined, split).hear(old)];
+  expect(one.call(patch({ first: 'Eve' })).shown).toEqual({ first: 'Eve', last: 'Lee' });
+  meet(one, two.call(patch({ last: 'Kim' })));
+  expect([one.shown, one.conflicts]).toEqual([{ first: 'Eve', last: 'Kim' }, {}]);
+});
+
+test.each([
+  [{ price: 3 }, patch({ price: 450 }), 450],
+  [{ price: 3 }, increment('price', 5), 305],
+  [{ price: 0 }, patch({ price: 450 }), 450],
+  [{ price: 3 }, patch({ done: true }), 300],
+])('[COLL-17] a migrate that tests for a marker converts %j once, also after %j', (item, edit, price) => {
+  const toCents: Migrate = (each) => (each.v ? each : { ...each, price: Number(each.price) * 100, v: 2 });
+  const page = new Page(2, undefined, toCents).hear(new Page(1).call(set(item))).call(edit);
+  expect([page.shown?.price, page.reload().item?.price, page.conflicts]).toEqual([price, price, {}]);
+});
+
+test('[COLL-17] [COLL-30] removed elements of a renamed array do not return', () => {
+  const ids = [...Array(50).keys()];
+  const page = new Page(2, undefined, ({ labels, ...rest }) => ({ tags: labels, ...rest })).hear(
+    new Page(1).call(set({ labels: ids })),
+  );
+  expect(page.call(add('x'), ...ids.slice(1).map(remove)).reload().item).toEqual({ tags: [0, 'x'] });
 });

@@ -58,7 +58,7 @@ function accepts(page: Page, given: Edit): boolean {
     const isValid = page.shown !== undefined;
     const change = page.queue(page.plan(given).edit);
     // An invalid item that was deleted comes back as it was.
-    if (isValid && !given.isUndo) page.changes.push(change);
+    if (isValid && !given.undoes) page.changes.push(change);
     return true;
   } catch (error) {
     if (error instanceof InvalidItemError || error instanceof MissingItemError) return false;
@@ -76,7 +76,7 @@ test('[COLL-19] after any history, accepted edits leave the item valid, and thei
       const page = pages[at];
       for (const action of actions) {
         const edit = editOf(page, action);
-        if (edit && accepts(page, edit) && edit.kind !== 'delete') expect(page.shown).toBeDefined();
+        if (edit && accepts(page, edit) && edit.kind !== 'delete') expect(page.listed).toBeDefined();
       }
       if (page.model.pending > 0) {
         const { shown } = page;
@@ -92,13 +92,16 @@ test('[COLL-19] after any history, accepted edits leave the item valid, and thei
 
 test('[COLL-16] an undo behind the waiting undo of a delete leaves the element that another tab has written', () => {
   const page = new Page(1, purse).call(set(empty));
-  const other = new Page(2, purse).hear(page).call(patch({ tags: ['c'] }));
+  const other = new Page(2, purse).hear(page).call(patch({ tags: ['c', 'd'] }));
   page.call(add('c')).hear(other).call(deletion);
   for (const change of page.changes.slice(1).reverse()) {
     const inverse = inverseOf(change, page.model);
     if (inverse) accepts(page, inverse);
   }
-  expect([page.shown?.tags, page.edit().shown?.tags]).toEqual([['c'], ['c']]);
+  expect([page.shown?.tags, page.edit().shown?.tags]).toEqual([
+    ['c', 'd'],
+    ['c', 'd'],
+  ]);
 });
 
 const todo = z.object({ title: z.string(), done: z.boolean(), likes: z.number().min(0) });

@@ -94,3 +94,18 @@ test('[COLL-41] with an asynchronous schema, the item never leaves the list, and
     [expect.stringContaining('invalid after concurrent edits')],
   ]);
 });
+
+test('[COLL-41] an edit of another field is taken, shows, and leaves the merge as it is', () => {
+  const page = oversold().call(patch({ to: 20 }), add('new'));
+  for (const each of [page, new Page(3, product).hear(page)])
+    expect([each.listed, each.item]).toEqual([
+      { ...cola, stock: 0, to: 20, tags: ['new'] },
+      { ...cola, name: 'renamed', stock: -1, to: 20, tags: ['new'] },
+    ]);
+  expect(() => page.call(patch({ from: 30 }))).toThrow('the edit was refused');
+});
+
+test('[COLL-41] a set that equals the shown version is written, since it repairs the item', () => {
+  const page = oversold();
+  expect(page.call(set({ ...page.listed }), increment('stock', 5)).shown?.stock).toBe(5);
+});

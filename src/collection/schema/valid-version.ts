@@ -4,26 +4,29 @@
  */
 import type { Edit } from '../editing/edit.ts';
 import type { InvalidItemError } from '../errors.ts';
-import { createdAt } from '../item/initial-values.ts';
-import { emptyItem, timeAfter } from '../item/item.ts';
-import { checkedFieldsIn, isSeedText, readFields, readItem } from '../item/item-format.ts';
-import { changedFields, compareTexts, type Fields, fieldOf, patched } from '../json.ts';
+import { emptyItem, firstStart, isSameStart } from '../item/item.ts';
+import { checkedFieldsIn, readItem } from '../item/item-format.ts';
+import { timeAfter } from '../item/seen.ts';
+import type { ItemReader } from '../item/upgrade.ts';
+import { compareTexts, differingFields, type Fields, fieldOf, patched } from '../json.ts';
 import type { Checking } from './schema.ts';
 
-/** The stored fields that the authors of these siblings have seen, latest first. All tabs find the same order. */
-export function versionsIn(siblings: readonly string[]): Fields[] {
-  const dated = siblings
-    .filter((text) => !isSeedText(text))
-    .map((text) => {
-      const item = readItem([text]) ?? emptyItem();
-      return { text, time: timeAfter(item), isAssumed: createdAt(item) > 0 };
-    });
-  // The author of an item with initial values has not seen the item that has existed before.
+/** The fields that the authors of these siblings have seen, latest first. All tabs find the same order. */
+export function versionsIn(siblings: readonly string[], reader: ItemReader): Fields[] {
+  const all = siblings
+    .map((text) => ({ text, item: readItem([text]) ?? emptyItem() }))
+    .filter(({ item }) => item.isEdited);
+  const start = all.map(({ item }) => item.start).reduce(firstStart, undefined);
+  // The author of an item whose start has lost has not seen the item that has existed before.
+  const dated = all.map(({ text, item }) => ({ text, time: timeAfter(item), isFirst: isSameStart(item.start, start) }));
   dated.sort(
     (one, other) =>
-      Number(one.isAssumed) - Number(other.isAssumed) || other.time - one.time || compareTexts(one.text, other.text),
+      Number(other.isFirst) - Number(one.isFirst) || other.time - one.time || compareTexts(one.text, other.text),
   );
-  return dated.flatMap(({ text }) => [readFields([text]) ?? [], checkedFieldsIn(text) ?? []].flat());
+  return dated.flatMap(({ text }) => {
+    const checked = checkedFieldsIn(text);
+    return [reader.read([text]).fields ?? [], checked ? reader.upgraded(checked) : []].flat();
+  });
 }
 
 /**
@@ -36,7 +39,7 @@ export function* setOnMerge(
   merged: Fields,
   { issues }: InvalidItemError,
 ): Checking<Edit> {
-  const changed = changedFields(edit.fields, version);
+  const changed = differingFields(edit.fields, version);
   const refused = issues.flatMap(({ path }) => path.slice(0, 1).map(String));
   for (const names of [changed, [...changed, ...refused]]) {
     const fields = patched(merged, Object.fromEntries(names.map((name) => [name, fieldOf(edit.fields, name)])));

@@ -56,11 +56,7 @@ test(
         cancelRum: ({ lines }, { pick }) => lines.delete(pick(lines.get('rum') ? ['rum'] : [])),
         note: ({ lines, colas }, { id, pick }) =>
           lines.patch('cola', { notes: [...pick(colas()).notes, `note ${id}`] }),
-        async dropNote({ lines, colas }, { pick }) {
-          const line = pick(colas());
-          const dropped = pick(line.notes);
-          await lines.set('cola', { ...line, notes: line.notes.filter((note) => note !== dropped) });
-        },
+        dropNote: ({ lines, colas }, { pick }) => lines.remove('cola', 'notes', pick(pick(colas()).notes)),
         seat: ({ lines, colas }, { id, pick }) => pick(colas()) && lines.add('cola', 'seats', 100 + id),
         serve: ({ lines, colas }, { id, pick }) => lines.set('cola', { ...pick(colas()), waiter: `waiter ${id}` }),
         sell: ({ changeStock }) => changeStock(-1),

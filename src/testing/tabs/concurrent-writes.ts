@@ -1,6 +1,8 @@
 /** The concurrent versions that the pages of a test have stored, and who wrote them. A later merge does not remove them here. */
 import type { NodeId } from '../../api/api.ts';
 import { mostSiblingEvents, type Sibling } from '../../api/fault-port.ts';
+import { fieldIn, writesOf } from '../../collection/item/field.ts';
+import { isUsers } from '../../collection/item/item.ts';
 import { readItem } from '../../collection/item/item-format.ts';
 import { excerptOf, shownValue } from './excerpts.ts';
 import type { Report } from './page-reports.ts';
@@ -55,7 +57,15 @@ export class ConcurrentWrites<Place> {
 function countersNote(group: readonly Sibling[]): string {
   const items = group.flatMap(({ text = '' }) => readItem([text]) ?? []);
   const isSetOnce = (name: string): boolean =>
-    new Set(items.map(({ fields }) => JSON.stringify(fields.get(name)?.map(({ stamp }) => stamp)))).size === 1;
+    new Set(
+      items.map((item) =>
+        JSON.stringify(
+          writesOf(fieldIn(item, name))
+            .filter(isUsers)
+            .map(({ stamp }) => stamp),
+        ),
+      ),
+    ).size === 1;
   const names = [...new Set(items.flatMap(({ counters }) => [...counters.keys()]))].filter(isSetOnce);
   return names.length === 0 ? '' : ` (counters, whose increments add up: ${names.join(', ')})`;
 }

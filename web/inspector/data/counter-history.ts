@@ -1,6 +1,7 @@
 /** Explains a counter from the stored item alone, so also after a reload: its written number, and each device's increments since. */
 import { msg } from '@lit/localize';
 import { countsSince } from '../../../src/collection/item/count-since.ts';
+import { fieldIn, shownIn, writesOf } from '../../../src/collection/item/field.ts';
 import type { Item } from '../../../src/collection/item/item.ts';
 import { type FieldWrite, originOf } from './field-history.ts';
 import type { Authors } from './reasons.ts';
@@ -13,9 +14,10 @@ export interface CounterLine extends Pick<FieldWrite, 'author' | 'origin'> {
 
 /** None unless the field is a number that was ever incremented. */
 export function counterLinesOf(item: Item, name: string, authors: Authors): CounterLine[] {
-  const [[write], counter] = [item.fields.get(name) ?? [], item.counters.get(name)];
-  if (counter === undefined || typeof write?.value !== 'number') return [];
-  const increments = countsSince(write, counter).map(({ device, sum }) => {
+  const field = fieldIn(item, name);
+  const [write] = writesOf(field);
+  if (field.counter === undefined || typeof shownIn(field) !== 'number') return [];
+  const increments = countsSince(write ?? { counted: 0 }, field.counter).map(({ device, sum }) => {
     const author = device === undefined ? undefined : authors(device);
     const unnamed = device === undefined ? msg('devices that the item does not name') : msg('an unknown device');
     return {
@@ -25,8 +27,9 @@ export function counterLinesOf(item: Item, name: string, authors: Authors): Coun
       origin: author ? '' : unnamed,
     };
   });
+  if (write?.value === undefined) return increments;
   return [
-    { label: msg('written'), amount: `${write.value}`.replace(/^-/, '−'), ...originOf(write.stamp, authors) },
+    { label: msg('written'), amount: `${write.value}`.replace(/^-/, '−'), ...originOf(write, authors) },
     ...increments,
   ];
 }

@@ -56,7 +56,7 @@ test.each([true, false])('the undo of an edit keeps a concurrent removal (set: %
   expect(await mergedTags()).toBe('b');
 });
 
-test.each([[['b', 'a']], [['a', 'b', 'b']]])('a plain array that becomes %j stays one value', async (tags) => {
+test.each([[['b', 'a']], [['a', 'a', 'b']]])('a plain array that becomes %j stays one value', async (tags) => {
   const { here, there, save, mergedTags } = await apart(false);
   await save({ tags });
   await vi.advanceTimersByTimeAsync(1000);
@@ -65,7 +65,7 @@ test.each([[['b', 'a']], [['a', 'b', 'b']]])('a plain array that becomes %j stay
   expect(here.conflicts('1')).toEqual({ tags: [tags] });
 });
 
-test.each([[[1, 3]], [[1, 2, 3]], [[1]]])('numbers that become %j stay one value', async (tags) => {
+test.each([[[1, 3]], [[1, 2, 3, 4]], [[1]]])('numbers that become %j stay one value', async (tags) => {
   const { here, there, save, mergedTags } = await apart(false, [1, 2]);
   await save({ tags });
   await vi.advanceTimersByTimeAsync(1000);

@@ -1,18 +1,11 @@
 /** Says who has written a field, and why its value has won. Invariant: only the clocks of stored versions make writes concurrent. */
 
 import { msg } from '@lit/localize';
-import { hasSeen, type Item, mergesElements, valuesOf } from '../../../src/collection/item/item.ts';
+import { fieldIn, withChanges, writesOf } from '../../../src/collection/item/field.ts';
+import { type Entry, type Item, isUsers } from '../../../src/collection/item/item.ts';
 import { readItem } from '../../../src/collection/item/item-format.ts';
-import {
-  deviceOf,
-  isAutomatic,
-  isInitial,
-  isSeedEditor,
-  isWeak,
-  plainEditorOf,
-  restoringDeviceOf,
-  type Stamp,
-} from '../../../src/collection/item/stamp.ts';
+import { hasSeen } from '../../../src/collection/item/seen.ts';
+import { deviceOf, isForeign, restoringDeviceOf, type Stamp } from '../../../src/collection/item/stamp.ts';
 import { isSameJson } from '../../../src/collection/json.ts';
 import type { NodeName } from '../../words/animals.ts';
 import { sentenceOf } from '../../words/errors.ts';
@@ -54,75 +47,84 @@ const clock = new Intl.DateTimeFormat('en', {
   hourCycle: 'h23',
 });
 
-const isPlainPut = ({ editor }: Stamp): boolean => editor.startsWith('~');
 const isRestore = (stamp: Stamp): boolean => restoringDeviceOf(stamp) !== undefined;
 
 function authorOf(stamp: Stamp, authors: Authors): NodeName | undefined {
-  const storage = restoringDeviceOf(stamp) ?? deviceOf(plainEditorOf(stamp));
+  const storage = restoringDeviceOf(stamp) ?? deviceOf(stamp.editor);
   return storage === undefined ? undefined : authors(storage);
 }
 
 /** "the edit by Ann" */
-function describe(stamp: Stamp, authors: Authors): string {
-  if (isAutomatic(stamp))
-    return isSeedEditor(stamp.editor) || isInitial(stamp) ? msg('initial data') : msg('a default or a migration');
-  if (isPlainPut(stamp)) return `a plain put by ${unknownDevice}`;
+function describe(entry: Entry, authors: Authors): string {
+  const { kind, stamp } = entry;
+  if (!isUsers(entry)) return kind === 'default' ? msg('initial data') : msg('a default or a migration');
+  if (isForeign(stamp)) return `a plain put by ${unknownDevice}`;
   const author = authorOf(stamp, authors)?.name;
   if (isRestore(stamp)) return author === undefined ? 'a restore' : `the restore by ${author}`;
-  return `the ${isWeak(stamp) ? 'undo or default' : 'edit'} by ${author ?? unknownDevice}`;
+  const noun = kind === 'creation' ? kind : kind !== 'yielding' ? 'edit' : entry.value === undefined ? 'unset' : 'undo';
+  return `the ${noun} by ${author ?? unknownDevice}`;
 }
 
-export function originOf(stamp: Stamp, authors: Authors): Pick<FieldWrite, 'author' | 'origin'> {
-  if (isWeak(stamp) || isPlainPut(stamp)) return { origin: describe(stamp, authors) };
+export function originOf(entry: Entry, authors: Authors): Pick<FieldWrite, 'author' | 'origin'> {
+  const { stamp } = entry;
+  if (!isUsers(entry) || isForeign(stamp)) return { origin: describe(entry, authors) };
   const [author, time] = [authorOf(stamp, authors), clock.format(stamp.time)];
   if (isRestore(stamp)) return { author, origin: `restored from a backup, ${time}` };
   return { author, origin: author ? time : `${unknownDevice}, ${time}` };
 }
 
-function reasonOf(winner: Stamp, loser: Stamp): string {
-  if (isWeak(loser) && !isWeak(winner)) return 'an edit wins over initial data, defaults and undos';
-  return winner.time === loser.time ? 'with equal timestamps, the greater editor id wins' : 'the later timestamp wins';
+function reasonOf(winner: Entry, loser: Entry): string {
+  if (loser.kind === 'lost') return 'a value stays as a conflict until an application has read it';
+  if (loser.kind !== winner.kind) return 'an edit wins over an unset or undo, then comes a creation, then initial data';
+  if (!isUsers(winner) || winner.kind === 'creation') return 'the earlier creation wins';
+  return winner.stamp.time === loser.stamp.time
+    ? 'with equal timestamps, the greater editor id wins'
+    : 'the later timestamp wins';
 }
 
 /**
  * Whether for any two of the writes, a version has seen the one and not the other. Writes also stand side by side if a tab has set an item
- * that it had not loaded. Plain puts and automatic writes record no clock.
+ * that it had not loaded. Plain puts record no clock.
  */
 function areConcurrent(stamps: readonly Stamp[], versions: readonly Item[]): boolean {
-  if (stamps.some((stamp) => isPlainPut(stamp) || isAutomatic(stamp))) return false;
+  if (stamps.some((stamp) => isForeign(stamp))) return false;
   const isWithout = (one: Stamp, other: Stamp): boolean =>
     one === other || versions.some((version) => hasSeen(version, one) && !hasSeen(version, other));
   return stamps.every((one) => stamps.every((other) => isWithout(one, other)));
 }
 
-const setRule =
-  'A set: it has the additions and removals of all tabs. A write of the whole array can bring a removed element back.';
+const elementsRule = 'The array has the additions and removals of all tabs.';
 const lostUpdate = 'If each meant to change the number by some amount, only one change counts: use increment.';
 
 export function historyOf(item: MergedItem, name: string, authors: Authors): FieldHistory {
-  const [stored, values] = [item.fields.get(name) ?? [], valuesOf(item, name)];
-  const writes = stored
-    .map(({ stamp }, at) => ({
-      stamp,
-      value: values[at],
-      hasLost: !isSameJson(values[at], values[0]),
-      ...originOf(stamp, authors),
-    }))
-    // No user has written an automatic value.
-    .filter(({ stamp, hasLost }, at) => at === 0 || hasLost || !isAutomatic(stamp));
-  const named = (some: typeof writes): string => some.map(({ stamp }) => describe(stamp, authors)).join(' and ');
-  const stamps = writes.map(({ stamp }) => stamp);
+  const field = fieldIn(item, name);
+  const shown = withChanges(field, writesOf(field)[0]);
+  const lost = field.entries.flatMap((entry) => (entry.kind === 'lost' ? { ...entry, stamp: entry.origin } : []));
+  const writes = [...writesOf(field), ...lost]
+    .map((entry, at) => {
+      const value = entry.kind === 'lost' ? entry.value : withChanges(field, entry);
+      return { entry, value, hasLost: at > 0 && !isSameJson(value, shown), ...originOf(entry, authors) };
+    })
+    // No user has written a default.
+    .filter(({ entry, value, hasLost }, at) => value !== undefined && (at === 0 || hasLost || isUsers(entry)));
+  const named = (some: typeof writes): string => some.map(({ entry }) => describe(entry, authors)).join(' and ');
+  const stamps = writes.map(({ entry }) => entry.stamp);
   const relation = areConcurrent(stamps, item.versions) ? 'they were concurrent' : 'neither replaced the other';
   const [agreeing, losers] = [writes.filter(({ hasLost }) => !hasLost), writes.filter(({ hasLost }) => hasLost)];
   const [[winner], [loser]] = [agreeing, losers];
   if (winner && loser) {
-    const reason = reasonOf(winner.stamp, loser.stamp);
+    const reason = reasonOf(winner.entry, loser.entry);
     return { writes, rule: sentenceOf(`${named([winner])} won over ${named(losers)}: ${relation}, and ${reason}`) };
   }
   const isShared = writes.length > 1;
-  if (mergesElements(stored))
-    return { writes: [], rule: isShared ? `${setRule} It merges ${named(writes)}.` : setRule };
-  const isNumber = typeof values[0] === 'number';
+  const changes = field.entries.filter((entry) => 'checksum' in entry);
+  const editors = [...new Map(changes.map((entry) => [entry.stamp.editor, describe(entry, authors)])).values()];
+  if (editors.length > 0)
+    return {
+      writes: [],
+      rule: editors.length > 1 ? `${elementsRule} It merges ${editors.join(' and ')}.` : elementsRule,
+    };
+  const isNumber = typeof shown === 'number';
   const isCounter = isNumber && item.counters.has(name);
   if (!isShared)
     return isCounter

@@ -88,7 +88,7 @@ test.each(['restoreRoom', 'importRoom'])(
   },
 );
 
-test('a field names both writers of the same value, and a set stays a set', async () => {
+test('a field names both writers of the same value, and those of added elements', async () => {
   const { opened, store, cards, there, source } = await twoDevices();
   isolate(opened, store);
   for (const [at, list] of [cards, there].entries()) {
@@ -103,7 +103,7 @@ test('a field names both writers of the same value, and a set stays a set', asyn
   });
   expect(historyIn(source, 'tags')).toEqual({
     writes: [],
-    rule: expect.stringMatching(/^A set.*edit by.* and the edit by/),
+    rule: expect.stringMatching(/^The array.*edit by.* and the edit by/),
   });
   expect(historyIn(source, 'title')).toMatchObject({ writes: [{ value: 'tea' }], rule: '' });
 });
@@ -130,7 +130,7 @@ test('[COLL-42] a counter has its written number and each device’s increments 
       .sort();
   expect(linesIn(siblings)).toEqual([`counted since +0.2 ${ben}`, `counted since −3 ${ann}`, `written 100 ${ann}`]);
   expect(linesIn(siblings, 'title')).toEqual([]);
-  const withoutDevices = siblings.map((text) => text.replace('"counted"', '"unknown"'));
+  const withoutDevices = siblings.map((text) => text.replace(/,\[\["[a-z0-9]+",[\d.]+\](,\["[a-z0-9]+",[\d.]+\])*\]/, ''));
   expect(linesIn(withoutDevices)).toEqual([
     'counted since −2.8 devices that the item does not name',
     `written 100 ${ann}`,
@@ -159,7 +159,7 @@ test('a plain put is not called concurrent with the value that it has read', asy
   await until(() => cards.get('1')?.note === 'cold');
   const { writes, rule } = historyIn(source, 'title');
   expect(writes).toHaveLength(2);
-  expect(rule).toContain('a plain put');
+  expect(rule).toMatch(/^A plain put.* won over the creation/);
   expect(rule).not.toContain('concurrent');
 });
 

@@ -1,6 +1,7 @@
 /**
- * The counters in an item's metadata. Values of 1.0.0 have only `counters`, and those of 1.1.0 lack `gaps`.
+ * The puts and increments that an item has seen, in its metadata. Values of 1.0.0 lack `steps`, and those of 1.1.0 lack `gaps`.
  *
+ *   "seen": [stamp, …], "horizons": [stamp with a device as its editor, …], "removedAt": time,
  *   "counters": [[name, foldedUntil, folded, [[first stamp, time, sum], …]], …],
  *   "steps": [[index of the counter, of the share, settledUntil, settled, [[opening, pause, duration, sum], …]], …],
  *   "gaps": [[index of the counter, of the share, settled, [[pause, duration], …], [the steps in the gaps, as above]], …]
@@ -10,6 +11,7 @@
  */
 import * as v from '../../wire/validation/valibot.ts';
 import { type Counter, mergeCounters } from './counter.ts';
+import { noteSeen, type Seen, seenStampsOf } from './seen.ts';
 import { type Gap, type Share, type Step, shareOf, sumOf, wholeShare } from './share.ts';
 import { deviceOf, editorName, openingOf, stampIn, stampPattern, stampText } from './stamp.ts';
 
@@ -23,22 +25,46 @@ export const sumSchema = v.pipe(
   v.number(),
   v.check((sum) => Math.abs(sum) < 1e100),
 );
+export const countedBySchema = v.array(v.strictTuple([v.string(), sumSchema]));
 const shareSchema = v.strictTuple([stampSchema, timeSchema, sumSchema]);
 const stepSchema = v.strictTuple([v.string(), timeSchema, timeSchema, sumSchema]);
 const stepsSchema = v.strictTuple([v.number(), v.number(), timeSchema, sumSchema, v.array(stepSchema)]);
 const gapSchema = v.strictTuple([timeSchema, timeSchema]);
 const gapsSchema = v.strictTuple([v.number(), v.number(), sumSchema, v.array(gapSchema), v.array(stepSchema)]);
-export const countersSchema = v.object({
+const countersSchema = v.object({
   counters: v.optional(v.array(v.strictTuple([v.string(), timeSchema, sumSchema, v.array(shareSchema)]))),
   steps: v.optional(v.array(stepsSchema)),
   gaps: v.optional(v.array(gapsSchema)),
 });
+/** What all formats have alike (seen.ts). */
+export const seenSchema = v.object({
+  seen: v.array(stampSchema),
+  horizons: v.optional(v.array(stampSchema)),
+  removedAt: v.optional(timeSchema),
+  ...countersSchema.entries,
+});
+type StoredSeen = v.InferOutput<typeof seenSchema>;
 type StoredCounters = v.InferOutput<typeof countersSchema>;
 type StoredStep = v.InferOutput<typeof stepSchema>;
 type StoredSteps = v.InferOutput<typeof stepsSchema>;
 type StoredGaps = v.InferOutput<typeof gapsSchema>;
 
-export function storedCounters(counters: ReadonlyMap<string, Counter>): StoredCounters {
+export function storedSeen(item: Seen): StoredSeen {
+  const stored: StoredSeen = { seen: seenStampsOf(item).map(stampText), ...storedCounters(item.counters) };
+  if (item.horizons.size > 0)
+    stored.horizons = Array.from(item.horizons, ([editor, time]) => stampText({ editor, time }));
+  if (item.removedAt > 0) stored.removedAt = item.removedAt;
+  return stored;
+}
+
+export function readSeen(item: Seen, stored: StoredSeen): void {
+  for (const text of stored.seen) noteSeen(item, stampIn(text));
+  for (const { editor: device, time } of (stored.horizons ?? []).map(stampIn)) item.horizons.set(device, time);
+  item.removedAt = stored.removedAt ?? 0;
+  for (const [name, counter] of countersIn(stored)) item.counters.set(name, counter);
+}
+
+function storedCounters(counters: ReadonlyMap<string, Counter>): StoredCounters {
   if (counters.size === 0) return {};
   const steps: StoredSteps[] = [];
   const gaps: StoredGaps[] = [];
@@ -81,11 +107,7 @@ const storedSteps = (steps: readonly Step[], since: number): StoredStep[] =>
 const storedGaps = (gaps: readonly Gap[]): StoredGaps[3] =>
   gaps.map(([after, before], at) => [after - (gaps[at - 1]?.[0] ?? 0), before - after]);
 
-export function countersIn({
-  counters = [],
-  steps = [],
-  gaps = [],
-}: StoredCounters): [name: string, counter: Counter][] {
+function countersIn({ counters = [], steps = [], gaps = [] }: StoredCounters): [name: string, counter: Counter][] {
   const [stepsByPlace, gapsByPlace] = [byPlace(steps), byPlace(gaps)];
   return counters.map(([name, foldedUntil, folded, stored], ofCounter) => {
     const shares = stored.map(([first, time, sum], at) => {
