@@ -210,3 +210,17 @@ test.describe('without a keeper', () => {
     await ring.converged();
   });
 });
+
+test.describe('at the limit of new rooms', () => {
+  test.use({ roomsPerHour: 1 });
+
+  test('[WAIT-1] a wait that fails names the limit', async ({ ring, url }) => {
+    const [ada] = await ring.open(1, { url });
+    await add(ada, 'tea');
+    await ring.synced(ada);
+    const [ben] = await ring.open(1, { url, contextOptions: { locale: 'de' } });
+    await add(ben, 'milk');
+    await expect.poll(() => ring.syncState(ben)).toMatchObject({ keeper: 'refused' });
+    await expect(ring.synced(ben, { timeout: 0 })).rejects.toThrow(/Their alarms:.*tab 2: .*ROOMS_PER_HOUR/s);
+  });
+});

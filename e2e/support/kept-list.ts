@@ -4,13 +4,15 @@ import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import { builtCommand } from './built-command.ts';
 import { pageFolder } from './fixtures.ts';
 
-export const test = base.extend<{ isKept: boolean; url: string }>({
+export const test = base.extend<{ isKept: boolean; roomsPerHour: number; url: string }>({
   isKept: [true, { option: true }],
-  url: async ({ isKept }, use, info) => {
+  roomsPerHour: [100, { option: true }],
+  url: async ({ isKept, roomsPerHour }, use, info) => {
     const options = ['--static', pageFolder(), ...(isKept ? ['--keep', info.outputPath('rooms')] : [])];
     await using server = await new Tabring(builtCommand()).serve(options, {
       PORT: '0',
       TABRING_KEEPER_IDLE_MS: '1000',
+      TABRING_KEEPER_ROOMS_PER_HOUR: String(roomsPerHour),
     });
     await use(new URL('invited.html?kept', server.url).href);
   },
