@@ -186,11 +186,11 @@ export class LiveCollection<T> implements Collection<T, Fields> {
           field,
           winner: fieldOf(this.#driver.model.items.get(id) ?? {}, field),
           losers: losers.map(({ value, origin }) => ({ value, isOwn: deviceOf(origin.editor) === this.#device })),
-          keep: (value) =>
-            this.#edit(id, () => ({
-              ...inspectorPatchOf({ [field]: value }),
-              read: { [field]: losers.map((loser) => loser.value) },
-            })),
+          keep: (value) => {
+            const own = losers.filter(({ origin }) => deviceOf(origin.editor) === this.#device);
+            const read = { [field]: own.map((loser) => loser.value) };
+            return this.#edit(id, () => ({ ...inspectorPatchOf({ [field]: value }), read }), false);
+          },
         })),
       input: (id) => this.#driver.model.items.get(id),
       siblings: (id) => this.#driver.model.rehearse(id),
@@ -390,7 +390,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     return ended;
   }
 
-  #edit(id: string, given: () => Edit): Promise<Receipt> {
+  #edit(id: string, given: () => Edit, isUndoable = true): Promise<Receipt> {
     const { model } = this.#driver;
     const edited = this.#call(id, () => {
       if (this.#markers.outdated) throw this.#markers.outdated;
@@ -402,7 +402,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       const step = this.#history.stepFor(typing);
       const record: Recorder = (change) => {
         this.#typed.applied(typing);
-        this.#history.edited(step, change);
+        if (isUndoable) this.#history.edited(step, change);
         return () => this.#history.drop(step, change);
       };
       const turn: Turn = (pending) => {

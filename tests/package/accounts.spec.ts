@@ -63,9 +63,13 @@ test('accounts keep their lists apart in one browser, lose no unsynced edit, and
     await using otherTab = await profile.newPage();
     await otherTab.goto(origin);
     await expect(itemsOf(otherTab)).toHaveText(['tea']);
+    await otherTab.getByLabel('New item').fill('door code');
+    await otherTab.reload();
+    await expect(otherTab.getByLabel('New item')).toHaveValue('door code');
     await add(laptop, 'milk');
     await button(laptop, 'Log out').click();
     for (const tab of [laptop, otherTab]) await expect(tab.getByLabel('Password')).toBeVisible();
+    expect(await otherTab.evaluate(() => JSON.stringify({ ...sessionStorage }))).not.toContain('door code');
   });
 
   using _server = await start(port);

@@ -102,6 +102,35 @@ test('[INIT-7] list: an edited title outlasts a reload, a delete and a failed wr
   await expect(noticeOf(ada)).toHaveText('green tea <b>');
   await press(ada, 'Discard');
   await expect(noticeOf(ada)).toHaveCount(0);
+
+  await ring.agreed();
+  await press(ada, 'Edit');
+  await titleOf(ada).fill('black tea');
+  await press(ben, 'Delete');
+  await expect(ada.getByText('deleted elsewhere')).toBeVisible();
+  await ada.reload();
+  await expect(noticeOf(ada)).toHaveText('black tea');
+});
+
+test('[INIT-7] [APP-31] list: a title that was renamed behind an open editor is not lost', async ({ init, ring }) => {
+  using server = await start(await init('list'));
+  const [ada, ben] = await twoDevices(ring, server.url);
+  await add(ada, 'tea');
+  for (const page of [ada, ben]) await press(page, 'Edit');
+  await titleOf(ada).fill('green tea');
+  await placeCaret(titleOf(ada), 5);
+  await titleOf(ben).fill('black tea');
+  await ben.getByRole('button', { name: 'Delete' }).focus();
+  await ben.getByRole('checkbox').check();
+  await expect(ada.locator('[type=checkbox]')).toBeChecked();
+  await ada.keyboard.type('ish\n');
+  await expect(ben.getByRole('checkbox', { name: 'greenish tea' })).toBeChecked();
+
+  await expect(badgeOf(ben).locator('dd')).toHaveText(['black tea', 'greenish tea']);
+  await add(ben, 'rum');
+  await ben.getByRole('button', { name: 'Delete' }).last().click();
+  for (const name of ['Use mine', 'Undo']) await press(ben, name);
+  await expect(ada.locator('li label')).toHaveText(['black tea', 'rum']);
 });
 
 for (const template of ['board', 'notes'])

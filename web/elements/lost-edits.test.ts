@@ -9,7 +9,7 @@ import { Words } from './words.ts';
 
 const lostOn = (store: object) => lostEditsOf(itemConflictsOf(store).all(), undefined);
 
-test('[APP-31] each loser of three writers sees her own value, the winner and the third', async () => {
+test('[APP-31] of three writers, each loser decides on her own value, outside of undo', async () => {
   const { opened: all, a, b, c } = await ring(3);
   const lists = [await todosOf(a), await todosOf(b), await todosOf(c)] as const;
   await within(lists[0].set('one', tea));
@@ -20,15 +20,21 @@ test('[APP-31] each loser of three writers sees her own value, the winner and th
     await vi.advanceTimersByTimeAsync(10);
   }
   heal(all);
-  await until(() => [a, b].every((store) => lostOn(store)[0]?.fields[0]?.others.length === 1));
-  const lost = (own: string, other: string) => [
-    { key: 'todo/one', title: 'ale', fields: [{ label: 'title', own, winner: 'ale', others: [other] }] },
+  await until(() => [a, b].every((store) => itemConflictsOf(store).all()[0]?.losers.length === 2));
+  const lost = (own: string, winner: string) => [
+    { key: 'todo/one', title: winner, fields: [{ label: 'title', own, winner, others: [] }] },
   ];
-  expect([a, b, c].map(lostOn)).toMatchObject([lost('gin', 'rum'), lost('rum', 'gin'), []]);
+  expect([a, b, c].map(lostOn)).toMatchObject([lost('gin', 'ale'), lost('rum', 'ale'), []]);
 
+  await within(lists[0].set('two', tea));
   await within(choose(lostOn(a), 'own'));
   await until(() => lists.every((list) => list.get('one')?.title === 'gin'));
-  expect([a, c].map(lostOn)).toEqual([[], []]);
+  expect([a, b, c].map(lostOn)).toMatchObject([[], lost('rum', 'gin'), []]);
+  await within(choose(lostOn(b), 'winner'));
+  await until(() => lists.every((list) => list.snapshot().conflicted.length === 0));
+
+  await within(lists[0].undo());
+  expect([...lists[0].snapshot().items]).toEqual([['one', { ...tea, title: 'gin' }]]);
 });
 
 test('[APP-31] a page that cannot write offers no choice', () => {

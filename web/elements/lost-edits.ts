@@ -8,7 +8,7 @@ export interface LostField {
   /** This device's latest value that has lost. */
   readonly own: unknown;
   readonly winner: unknown;
-  /** The other values that have lost. A choice ends their conflict too, so the user must see them. */
+  /** This device's earlier values that have lost. A choice drops them, so the user must see them. */
   readonly others: readonly unknown[];
   keep(value: unknown): Promise<unknown>;
 }
@@ -29,16 +29,15 @@ export function lostEditsOf(conflicts: readonly ItemConflict[], labelField: Badg
   for (const conflict of conflicts) {
     const { collection, id, field, winner, losers, keep } = conflict;
     const key = keyOf(conflict);
-    const own = losers.find(({ isOwn }) => isOwn);
+    const [own, ...earlier] = losers.filter(({ isOwn }) => isOwn);
     const label = own && (labelField?.(field, key) ?? field);
     if (!own || !label) continue;
-    const others = losers.filter((loser) => loser !== own).map(({ value }) => value);
+    const others = earlier.map(({ value }) => value);
     const edit = edits.get(key) ?? { key, title: titleOf(collection.input(id) ?? {}), fields: [] };
     edits.set(key, { ...edit, fields: [...edit.fields, { label, own: own.value, winner, others, keep }] });
   }
   return [...edits.values()];
 }
 
-/** Ends the conflicts for all devices. The writes have no `await` between them, so they are one step of a collection's undo. */
 export const choose = (edits: readonly LostEdit[], choice: Choice): Promise<unknown> =>
   Promise.all(edits.flatMap(({ fields }) => fields.map((field) => field.keep(field[choice]))));

@@ -18,7 +18,10 @@ export interface ItemConflict {
   readonly winner: unknown;
   /** Latest first, and at least one. `isOwn`: whether this device has written the value. */
   readonly losers: readonly { readonly value: unknown; readonly isOwn: boolean }[];
-  /** Writes the winner or a loser's value, which ends this conflict on all devices. Rejects like an edit. */
+  /**
+   * Writes the winner or a loser's value, and drops this device's losers. Those of other devices stay for their users. Rejects like an edit.
+   * It is no step of `undo`, since the application may offer to undo its own last edit.
+   */
   keep(value: unknown): Promise<unknown>;
 }
 
