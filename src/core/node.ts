@@ -92,9 +92,9 @@ export class RingNode extends DynamoNode {
     return this.#parts.holds.isAsked(prefix);
   }
 
-  /** The prefixes that the client has asked this node to hold, other than those of single files. */
-  askedHolds(): string[] {
-    return this.#parts.holds.asked();
+  /** The prefixes that this node holds or has parked, other than those of single files. */
+  lastingHolds(): string[] {
+    return this.#parts.holds.lasting();
   }
 
   /** Whether this node has once loaded all keys of the prefix, and has kept them since ([HOLD-21]). */

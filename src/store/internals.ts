@@ -8,8 +8,8 @@
 import type { StoreOptions } from '../api/api.ts';
 import type { FaultPort } from '../api/fault-port.ts';
 import type { Revocation } from '../api/ports.ts';
-import type { ClientRequest } from '../core/client-requests.ts';
 import type { PresencePort } from '../runtime/presence-port.ts';
+import type { HoldPort } from './edge/holds.ts';
 import type { Attachments } from './extensions/attachments.ts';
 import { DocumentConflicts } from './extensions/document-conflicts.ts';
 import type { FileCleanup } from './extensions/file-cleanup.ts';
@@ -33,8 +33,6 @@ export interface StoreInternals {
   readonly hold: HoldPort;
   forElements(): ForElements;
 }
-
-export type HoldPort = (request: Extract<ClientRequest, { kind: 'hold' | 'release' }>) => Promise<void>;
 
 /** The choice for the versions that are set aside. */
 export type Decision = 'bring' | 'discard';

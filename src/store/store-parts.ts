@@ -21,7 +21,7 @@ import { RecentCommits } from '../runtime/recent-commits.ts';
 import type { OtherTabs } from './device/other-tabs.ts';
 import type { SetAside } from './device/set-aside.ts';
 import { Edge } from './edge/edge.ts';
-import { holdPortOf } from './edge/holds.ts';
+import { type HoldPort, holdPortOf } from './edge/holds.ts';
 import { KeyRecords } from './edge/key-records.ts';
 import { Unreadable } from './edge/unreadable.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
@@ -29,7 +29,6 @@ import { createFilePort } from './extensions/file-port.ts';
 import { createSnapshotPort } from './extensions/snapshot-port.ts';
 import { WaitBudget } from './extensions/wait-budget.ts';
 import { Flushes, flushMs } from './flushes.ts';
-import type { HoldPort } from './internals.ts';
 import type { KeeperCare } from './keeper/keeper-care.ts';
 import { AlarmTimes } from './monitoring/alarm-times.ts';
 import { ChangeEvents } from './monitoring/change-events.ts';
@@ -112,12 +111,12 @@ export class StoreParts {
       this.keyRecords.onLearned(() => this.presence.decryptAgain());
       this.#unreadable = new Unreadable(sealing.keys, this.keyRecords, () => this.driver.deadlines.now());
     }
-    this.edge = new Edge(this.driver, this.names, this.#unreadable);
     this.hold = holdPortOf(
       this.names,
       async (request) => void expectReply(await this.driver.request(request), 'done'),
-      () => this.node.askedHolds(),
+      () => this.node.lastingHolds(),
     );
+    this.edge = new Edge(this.driver, this.names, this.#unreadable, this.hold);
     this.presence = new PresencePort(sealing.presence, (own) =>
       this.driver.presence(own && isReadOnly ? { ...own, state: undefined } : own),
     );

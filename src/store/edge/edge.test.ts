@@ -110,6 +110,17 @@ describe('[SEAL-7] applications see plain names', () => {
     expect(held).toEqual([true, true, true, false]);
   });
 
+  test('in a release, which spares the closed lists that share its stored prefix', async () => {
+    const { a } = await ring(1, { secret });
+    for (const prefix of ['todo:', 'shop:', 'notes/']) await within((await within(openCollection(a, prefix))).close());
+    const held: boolean[][] = [];
+    for (const prefix of ['other:', 'notes/a', 'todo:', 'shop:', 'notes/']) {
+      await within(releasePrefix(a, prefix));
+      held.push(['shop:', 'notes/'].map((each) => faultPortOf(a).holds(each)));
+    }
+    expect(held.map((each) => each.map(Number).join(''))).toEqual(['11', '11', '11', '01', '00']);
+  });
+
   test('in events, traces, inspections, digests and the sync state', async () => {
     const { a, b, opened } = await ring(2, { secret });
     const [changed, traced] = [new Set<string>(), new Set<string | undefined>()];

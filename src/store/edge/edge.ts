@@ -12,6 +12,7 @@ import type { Alarm } from '../../core/monitoring/alarms.ts';
 import type { Names } from '../../room/sealed/names.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import type { JoinedPut } from '../../runtime/pending-requests.ts';
+import { type HoldPort, isCutBack } from './holds.ts';
 import { openedPrefix } from './opened-prefix.ts';
 import type { Unreadable } from './unreadable.ts';
 
@@ -22,8 +23,10 @@ export class Edge implements Pick<Driver, 'watch' | 'watchPrefix' | 'requestToge
   readonly #names: Names;
   /** Undefined unless the store can decrypt. */
   readonly #unreadable: Unreadable | undefined;
+  readonly #hold: HoldPort;
 
-  constructor(driver: Driver, names: Names, unreadable: Unreadable | undefined) {
+  constructor(driver: Driver, names: Names, unreadable: Unreadable | undefined, hold: HoldPort) {
+    this.#hold = hold;
     this.#driver = driver;
     this.#names = names;
     this.#unreadable = unreadable;
@@ -75,9 +78,18 @@ export class Edge implements Pick<Driver, 'watch' | 'watchPrefix' | 'requestToge
     };
   }
 
-  watchPrefix(...watch: Parameters<Driver['watchPrefix']>): () => void {
-    if (this.#unreadable === undefined) return this.#driver.watchPrefix(...watch);
-    return openedPrefix(this.#driver, this.#names, this.#unreadable, ...watch);
+  watchPrefix(...[watch, reply, reader]: Parameters<Driver['watchPrefix']>): () => void {
+    if (this.#unreadable === undefined) return this.#driver.watchPrefix(watch, reply, reader);
+    const held = watch.within ?? watch.prefix;
+    let lacksMarker = watch.hold && isCutBack(this.#names, held);
+    // An earlier request would start a postponed node before the list shows.
+    const replied = (each: ClientReply): void => {
+      if (lacksMarker && each.kind === 'prefix')
+        this.#hold({ kind: 'hold', prefix: held, was: 'watched' }).catch(() => undefined);
+      lacksMarker = false;
+      reply(each);
+    };
+    return openedPrefix(this.#driver, this.#names, this.#unreadable, watch, replied, reader);
   }
 
   /** The core quotes a key by its stored name. */

@@ -1,15 +1,21 @@
 /**
  * Holds and releases prefixes by their stored names ([SEAL-7]). Several prefixes can have one stored prefix, such as `a/x` and `a/y`. So each
- * also gets a *marker*: a hold within the stored prefix that covers no key. The node remembers it like any other.
+ * also gets a *marker*: a hold within the stored prefix that covers no key. The node remembers it like any other. A watch leaves one only if
+ * its prefix is cut back, so that ordinary lists cost nothing.
  *
- * The invariant: a stored prefix is held as long as it has a marker.
+ * The invariant: no release ends the hold of a stored prefix that has a marker.
  */
 import { KeyedQueue } from '../../async/keyed-queue.ts';
+import type { ClientRequest } from '../../core/client-requests.ts';
 import type { Names } from '../../room/sealed/names.ts';
-import type { HoldPort } from '../internals.ts';
 
-/** `ask` passes a request to the node. `asked`: the prefixes that the node was asked to hold. */
-export function holdPortOf(names: Names, ask: HoldPort, asked: () => readonly string[]): HoldPort {
+export type HoldPort = (request: Extract<ClientRequest, { kind: 'hold' | 'release' }>) => Promise<void>;
+
+/** Whether the stored prefix may cover the keys of other prefixes too. */
+export const isCutBack = (names: Names, prefix: string): boolean => names.storedPrefix(prefix) !== names.stored(prefix);
+
+/** `ask` passes a request to the node. `lasting`: the prefixes that the node holds. */
+export function holdPortOf(names: Names, ask: HoldPort, lasting: () => readonly string[]): HoldPort {
   const turns = new KeyedQueue();
   return (request) => {
     if (!names.hides(request.prefix)) return ask(request);
@@ -19,11 +25,13 @@ export function holdPortOf(names: Names, ask: HoldPort, asked: () => readonly st
     const marker = markers + names.stored(request.prefix).slice(prefix.length);
     return turns.run(prefix, async () => {
       if (request.kind === 'hold') {
-        await Promise.all([ask({ ...request, prefix }), ask({ kind: 'hold', prefix: marker })]);
+        const { was } = request;
+        await Promise.all([ask({ ...request, prefix }), ask({ kind: 'hold', prefix: marker, ...(was && { was }) })]);
         return;
       }
+      const wasHeld = !isCutBack(names, request.prefix) || lasting().includes(marker);
       await ask({ ...request, prefix: marker });
-      if (!asked().some((each) => each.startsWith(markers))) await ask({ ...request, prefix });
+      if (wasHeld && !lasting().some((each) => each.startsWith(markers))) await ask({ ...request, prefix });
     });
   };
 }

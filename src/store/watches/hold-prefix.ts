@@ -1,6 +1,7 @@
 /** Holding a prefix without watching it, and releasing it ([HOLD-1]). */
 import type { Store } from '../../api/api.ts';
-import { type HoldPort, internalsOf } from '../internals.ts';
+import type { HoldPort } from '../edge/holds.ts';
+import { internalsOf } from '../internals.ts';
 import { checkKey } from '../validation.ts';
 
 /** The codec of the store does not matter. */

@@ -117,8 +117,8 @@ export class Holds {
     return this.#lasting.reasonOf(prefix) === 'asked';
   }
 
-  asked(): string[] {
-    return this.#lasting.asked();
+  lasting(): string[] {
+    return this.#lasting.all();
   }
 
   /** A member that leaves hands its held keys over as it does all others: it may have acknowledged them as an owner. */

@@ -65,8 +65,9 @@ export class LastingPrefixes {
     return this.#recent.has(prefix) || this.parked.has(prefix) ? 'watched' : undefined;
   }
 
-  asked(): string[] {
-    return [...this.#asked];
+  /** All but the pins. */
+  all(): string[] {
+    return [...this.#asked, ...this.#recent, ...this.parked];
   }
 
   /** The prefix that keeps a chunk on the disk. */
