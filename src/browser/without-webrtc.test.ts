@@ -3,6 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import type { Store, StoreOptions } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { FakeChannel } from '../network/signaling/channel.fixture.ts';
+import { createSealedSecret } from '../room/secret/sealed-secret.ts';
 import { openStore } from '../store/open-store.ts';
 import { server, signaling } from './page.fixture.ts';
 
@@ -27,6 +28,15 @@ test('[LINK-8] a tab that asks for the keeper does not wait for devices that it 
   server.welcome = { keeper, peers };
   await using store = await open({ room: 'asking', keep: 'auto', signal: AbortSignal.timeout(10_000) });
   expect(alarmOf(store)).toBeUndefined();
+});
+
+test.each([
+  ['no alarm by default', {}, undefined],
+  ['an alarm if it is not to be kept', { keep: false }, expect.stringMatching(advice)],
+])('[LINK-8] [SEAL-10] a room with hidden names has %s', async (room, options, alarm) => {
+  server.welcome = { keeper };
+  await using store = await open({ room, secret: createSealedSecret(), ...options });
+  expect(alarmOf(store)).toEqual(alarm);
 });
 
 test('[LINK-8] a node opens with its data after the server has lost its keeper, and says what to do', async () => {

@@ -14,10 +14,11 @@ import { admissionOf } from '../room/secret/sealed-secret.ts';
 import { LinkTransport, type TransportOptions } from './transport.ts';
 
 export function secretTransportOf(
-  options: TransportOptions & Pick<StoreOptions<unknown>, 'keep'>,
+  options: TransportOptions & Pick<StoreOptions<unknown>, 'keep' | 'readOnly'>,
   secrets: RoomSecrets,
 ): TransportPort {
   const { app, room } = secrets.named;
+  const keep = options.keep ?? keepWishOf({ readOnly: options.readOnly, secret: secrets.named.secret });
   // The keeper and the tabs of this browser can link before the welcome. Their lineage is also in that welcome, or on this device's disk.
   const knowsTime = (): boolean => serverClock.isSet || options.signaling === false;
   const make: MakeSecretTransport<LinkTransport> = (secret, replaced) => {
@@ -28,6 +29,7 @@ export function secretTransportOf(
     // The getters let the socket open before these keys are derived.
     return new LinkTransport({
       ...options,
+      keep,
       room: keys.room,
       get named() {
         named ??= { app, room, secret: admissionOf(secret) };
@@ -51,6 +53,5 @@ export function secretTransportOf(
   // A node of the keeper only follows.
   if (options.natives?.listen)
     return new RotatingTransport(secrets.named.secret, make, { moved: (secret) => secrets.move(secret) });
-  const keep = keepWishOf({ keep: options.keep, secret: secrets.named.secret });
   return new RevokingTransport(secrets, make, keep !== undefined && keep !== false);
 }
