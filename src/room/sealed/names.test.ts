@@ -82,6 +82,13 @@ describe('[SEAL-6] hidden names', () => {
     expect(forged.map((stored) => newNames().plain(stored))).toEqual(forged.map(() => undefined));
   });
 
+  test('are not taken for a key that has the replacement character, if they decrypt to malformed text', () => {
+    const bytes = Buffer.from(newNames().stored('\uFFFD').slice(1), 'base64url');
+    // EF BF BD becomes F0 9F 98, the beginning of a longer character.
+    bytes.writeUIntBE(bytes.readUIntBE(12, 3) ^ 0xefbfbd ^ 0xf09f98, 12, 3);
+    expect(newNames().plain(`~${bytes.toString('base64url')}`)).toBeUndefined();
+  });
+
   test("stay plain for an earlier secret, and a keeper's secret does not tell the two apart", () => {
     const earlier = secret.replace('sealed.A', 'sealed.');
     for (const each of [earlier, keeperSecretOf(secret)])

@@ -52,7 +52,7 @@ const ivBytes = 12;
 /** Further slashes are part of the last segment. So a key of `keyBytes` has a name of at most `storedKeyBytes`. */
 const slashesMax = 15;
 
-const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true, fatal: true });
 
 export class HiddenNames implements Names {
   readonly #cipherKey: Uint8Array;
