@@ -10,7 +10,7 @@ import { checksumOf, withChecksum } from './checksums.ts';
 import type { Log } from './log.ts';
 import { divide } from './records.ts';
 import { type Row, rowOf, type StoredValue } from './rows.ts';
-import { writeAtOnce } from './writing.ts';
+import { isFull, writeAtOnce } from './writing.ts';
 
 /** The most bytes of a short value. Longer ones have records of their own, which an opening does not read. */
 const shortMax = 512;
@@ -61,6 +61,9 @@ export async function commit(log: Log, change: Change, begun: (transaction: IDBT
     begun(transaction);
     change.fill(transaction);
     for (const [key, rows] of records) log.add(transaction, key, rows, change.note);
+  }).catch((error: unknown) => {
+    if (!isFull(error)) for (const [key] of records) log.doubtful.add(key);
+    throw error;
   });
   log.damage.note = change.note;
   for (const [key, rows] of records) log.appended(key, rows);

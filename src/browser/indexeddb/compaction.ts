@@ -70,11 +70,14 @@ export async function purge(log: Log, isTight: boolean): Promise<void> {
 /** Writes these records of the log again, without the rows of these keys. */
 async function strip(log: Log, records: readonly LogRecord[], keys: ReadonlySet<string>): Promise<void> {
   const left = new Map(records.map((record) => [record, record.rows.filter(({ key }) => !keys.has(key))]));
+  // The next opening would take their rows for newer than those in the segments.
+  const doubtful = [...log.doubtful];
   await writeAtOnce(log.database, ['entries', 'spares', 'damaged'], true, (transaction) => {
-    for (const { key } of records) deleteRecords(transaction, key);
+    for (const key of [...doubtful, ...records.map(({ key }) => key)]) deleteRecords(transaction, key);
     log.damage.storeWith(transaction);
     for (const [{ key }, rows] of left) if (rows.length > 0) log.add(transaction, key, rows, log.damage.note);
   });
+  for (const key of doubtful) log.doubtful.delete(key);
   for (const { key } of records) log.damaged.delete(nameOf(key));
   log.records = log.records
     .map((record) => ({ key: record.key, rows: left.get(record) ?? record.rows }))

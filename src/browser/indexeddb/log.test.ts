@@ -13,6 +13,7 @@ import { peek, peekKey } from './peek.ts';
 import { isSegmentKey, nameOf } from './schema.ts';
 import { IdbStorage } from './storage.ts';
 import { unsyncedIn } from './unsynced.ts';
+import * as writing from './writing.ts';
 
 vi.mock('./compactor.ts', { spy: true });
 vi.setConfig({ testTimeout: 120_000 });
@@ -490,6 +491,47 @@ test.for([
     expect([(await entriesOf(await reopen())).size, storage.damage.count]).toEqual([count + 1, 0]);
   },
 );
+
+test.for(['its record', 'a record that a delete rewrites', 'a segment that a delete rewrites'] as const)(
+  '[STO-43] [STO-46] a value that a later unsynced row keeps has its copy in %s, until that row is synced',
+  async (place) => {
+    const [first, other] = [writeOf('own/note', 500), writeOf('own/other', 10)];
+    await write([
+      first,
+      other,
+      ...(place.includes('segment') ? keysOf('a/', 300).map((key) => writeOf(key, 500)) : []),
+    ]);
+    await rest();
+    const second = writeOf(first.key, 10, first.entry, first.entry?.live);
+    // The note lists only the serials that entries have now.
+    const alive = { uptime: 0, at: 0, synced: { by: 'devices', upTo: 7, except: [7, 7] } };
+    await write([
+      { ...second, entry: { ...(second.entry as Entry), serial: 7 } },
+      { kind: 'alive', alive },
+    ]);
+    if (place !== 'its record') await write([removalOf(other.key)]);
+    await rest();
+    const value = Buffer.from(first.values[0]?.[1] ?? []);
+    const copies = async () => (await recordsIn('spares')).filter(([, bytes]) => Buffer.from(bytes).includes(value));
+    expect(await copies()).toHaveLength(1);
+    await write([noteUpTo(7)]);
+    await rest();
+    expect(await copies()).toEqual([]);
+  },
+);
+
+test('[STO-1] [STO-46] a commit that is stored despite its failure does not undo a later delete', async () => {
+  const put = writeOf('own/tea', 10);
+  vi.spyOn(writing, 'writeAtOnce').mockImplementationOnce(async (...given) => {
+    await writing.writeAtOnce(...given);
+    throw new DOMException('the flush has failed', 'UnknownError');
+  });
+  await expect(write([put])).rejects.toMatchObject({ kind: 'failed' });
+  const deletion = writeOf(put.key);
+  await write([deletion]);
+  await rest();
+  expect((await entriesOf(await reopen())).get(put.key)).toEqual(deletion.entry);
+});
 
 test('[STO-46] an opening reads no sidecar that an earlier one has looked into, until its rows are synced', async () => {
   await write(keysOf('own/', 300).map((key) => writeOf(key, 500)));

@@ -47,6 +47,8 @@ export class Log {
   earlier: Earlier | undefined;
   /** By the numbers of records, what their sidecars are known to have. */
   readonly copies = new Map<number, Copied>();
+  /** The numbers of failed commits' records, which the browser may have stored all the same. */
+  readonly doubtful = new Set<number>();
   /** The records that compaction should replace, by their names. */
   readonly damaged = new Map<string, IDBValidKey>();
   onDamaged = (): void => undefined;
@@ -98,7 +100,7 @@ export class Log {
 
   /** Makes the requests that store a record of the log or a segment. `note`: what is synced. */
   add(transaction: IDBTransaction, key: IDBValidKey, rows: readonly Row[], note: SyncNote | undefined): void {
-    this.copies.set(numberOf(key), addRecord(transaction, key, rows, note));
+    this.copies.set(numberOf(key), addRecord(transaction, key, rows, { note, tail: this.tail }));
   }
 
   /** Only the segments have these rows now. */

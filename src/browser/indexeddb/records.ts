@@ -9,7 +9,7 @@ import { bytesOf } from '../../core/basics/bytes.ts';
 import { isUnsynced, type SyncNote } from '../../core/notes/sync-note.ts';
 import { checksumOf } from './checksums.ts';
 import type { Finding } from './damage.ts';
-import { hasEntry, lostRow, type Row, rowAmong, rowAt, viewOf } from './rows.ts';
+import { hasEntry, lostRow, type Row, rowAmong, rowAt, sharesVersion, viewOf } from './rows.ts';
 import { nameOf } from './schema.ts';
 
 /** A larger record saves little, and a read of one key reads a whole segment. */
@@ -37,7 +37,20 @@ export function divide(rows: readonly Row[]): Row[][] {
 
 const serialOf = ({ serial }: Row): number => Math.max(0, serial);
 
-/** The highest serial of the rows that a sidecar has copies of. */
+/** Tells which rows need a copy. */
+export interface Protection {
+  readonly note: SyncNote | undefined;
+  /** By their keys, the last rows of the log. */
+  readonly tail: ReadonlyMap<string, Row>;
+}
+
+/** The row is synced when this serial is. The note calls each replaced serial synced, although a later row may keep the row's values. */
+function awaitedSerial(row: Row, { tail }: Protection): number {
+  const last = tail.get(row.key);
+  return serialOf(last && last.serial > row.serial && sharesVersion(last, row) ? last : row);
+}
+
+/** The highest serial that the copies in a sidecar wait for. */
 export type Copied = number | 'none';
 
 /** A key that is taken fails the transaction, so no tab overwrites what another one has written. */
@@ -45,21 +58,21 @@ export function addRecord(
   transaction: IDBTransaction,
   key: IDBValidKey,
   rows: readonly Row[],
-  note: SyncNote | undefined,
+  protection: Protection,
 ): Copied {
-  const copies = rows.filter((row) => needsCopy(row, note));
+  const copies = rows.filter((row) => needsCopy(row, protection));
   const sidecar = [...rows.map((row) => lostRow(row.key, row.serial)), ...copies];
   transaction.objectStore('entries').add(encode(key, rows, rows.length), key);
   transaction.objectStore('spares').add(encode(key, sidecar, rows.length), key);
-  return copiedOf(copies);
+  return copiedOf(copies, protection);
 }
 
 /** A removal has no value, and its copy only avoids a false alarm. */
-const needsCopy = (row: Row, note: SyncNote | undefined): boolean =>
-  row.kind === 'removed' || isUnsynced({ serial: serialOf(row) }, note);
+const needsCopy = (row: Row, protection: Protection): boolean =>
+  row.kind === 'removed' || isUnsynced({ serial: awaitedSerial(row, protection) }, protection.note);
 
-function copiedOf(rows: readonly Row[]): Copied {
-  const serials = rows.filter(hasEntry).map(serialOf);
+function copiedOf(rows: readonly Row[], protection: Protection): Copied {
+  const serials = rows.filter(hasEntry).map((row) => awaitedSerial(row, protection));
   return serials.length > 0 ? Math.max(...serials) : 'none';
 }
 
@@ -67,12 +80,15 @@ function copiedOf(rows: readonly Row[]): Copied {
 export function trimmed(
   key: IDBValidKey,
   stored: unknown,
-  note: SyncNote | undefined,
+  protection: Protection,
 ): { sidecar?: Uint8Array; copied: Copied } {
   const { rows, count } = parse(key, stored);
   if (count === undefined || bytesIn(rows) + 2 * sealBytes !== bytesOf(stored)?.length) return { copied: 'none' };
-  const left = rows.filter((row) => row.kind === 'lost' || needsCopy(row, note));
-  return { ...(left.length < rows.length && { sidecar: encode(key, left, count) }), copied: copiedOf(left) };
+  const left = rows.filter((row) => row.kind === 'lost' || needsCopy(row, protection));
+  return {
+    ...(left.length < rows.length && { sidecar: encode(key, left, count) }),
+    copied: copiedOf(left, protection),
+  };
 }
 
 export function deleteRecords(transaction: IDBTransaction, keys: IDBValidKey | IDBKeyRange): void {

@@ -215,4 +215,10 @@ export function entriesOf(rows: readonly Row[], isPreloaded = (_: Row): boolean 
 
 export const entryOf = (row: Row): Entry => decode(row).entry;
 
+export function sharesVersion(a: Row, b: Row): boolean {
+  const dotsOf = (row: Row) => (row.kind === 'live' ? entryOf(row).live.map(({ dot }) => dotName(dot)) : []);
+  const ofB = new Set(dotsOf(b));
+  return dotsOf(a).some((dot) => ofB.has(dot));
+}
+
 export const byKey = (a: Row, b: Row): number => (a.key < b.key ? -1 : Number(a.key > b.key));

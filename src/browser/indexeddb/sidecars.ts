@@ -1,8 +1,8 @@
 /**
  * Takes the copies of synced rows out of the sidecars, so that a synced row is stored once ([STO-46]). records.ts has their format.
  *
- * The invariant: a copy goes only when the note on the disk calls its row synced. The note `sidecars` only saves reading: without it, a tab
- * looks into each sidecar once.
+ * The invariant: a copy goes only when the note on the disk calls its row synced, and any later row that keeps its values. The note `sidecars`
+ * only saves reading: without it, a tab looks into each sidecar once.
  */
 import { isUnsynced } from '../../core/notes/sync-note.ts';
 import { isIntact, withChecksum } from './checksums.ts';
@@ -65,9 +65,9 @@ export class Sidecars {
   }
 
   async #trimAll(keys: readonly IDBValidKey[]): Promise<void> {
-    const { database, copies, damage } = this.#log;
+    const { database, copies, damage, tail } = this.#log;
     const stored = await readEach(database, 'spares', keys);
-    const results = keys.map((key, at) => ({ key, ...trimmed(key, stored[at], damage.note) }));
+    const results = keys.map((key, at) => ({ key, ...trimmed(key, stored[at], { note: damage.note, tail }) }));
     if (results.some(({ sidecar }) => sidecar))
       await writeAtOnce(database, ['spares'], false, (transaction) => {
         for (const { key, sidecar } of results) if (sidecar) transaction.objectStore('spares').put(sidecar, key);
