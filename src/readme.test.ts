@@ -554,11 +554,11 @@ test('[YJS-15] the example of a new kind of block in the guide locks its editor 
   const [doc, editor] = [new Doc(), { setEditable: vi.fn() }];
 
   // example begins
-  const provider = new TabringProvider(store, 'notes', doc, { version: 2, minVersion: 2 });
+  const provider = new TabringProvider(store, 'notes', doc, { version: 2 });
   provider.on('outdated', () => editor.setEditable(false));
   // example ends
 
-  new TabringProvider(store, 'notes', new Doc(), { version: 3, minVersion: 3 }).doc.getText().insert(0, 'tea');
+  new TabringProvider(store, 'notes', new Doc(), { version: 3 }).doc.getText().insert(0, 'tea');
   await vi.waitFor(() => expect(editor.setEditable).toHaveBeenCalledWith(false), { timeout: 20_000 });
   await store.close();
 });

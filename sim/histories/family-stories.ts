@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { limits } from '../../src/core/limits.ts';
 import type { Message } from '../../src/core/message.ts';
+import { loadsBy } from './loads.ts';
 import type { Page } from './page.ts';
 import { clock, sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
@@ -28,7 +29,7 @@ async function loadsOfVisit(world: World, hours: number, phone: Device, edit: (p
   await asleep(world);
   clock.skip(hours * hourMs);
   await sleep(100);
-  const { loads } = world.server;
+  const loads = loadsBy(world.server);
   await world.visit(phone, async (page) => {
     await until('the tab is current', 10_000, () => page.state.freshness === 'current');
     await edit(page);
@@ -36,7 +37,7 @@ async function loadsOfVisit(world: World, hours: number, phone: Device, edit: (p
     await sleep(2000);
   });
   await asleep(world);
-  return world.server.loads - loads;
+  return loadsBy(world.server) - loads;
 }
 
 const idAt = (page: Page, at: number): string => [...page.items.keys()][at % page.items.size] ?? '';
@@ -73,7 +74,7 @@ export const familyStories: Readonly<Record<string, Story>> = {
     async (world) => {
       const phones = await family(world);
       await asleep(world);
-      const { loads } = world.server;
+      const loads = loadsBy(world.server);
       for (const phone of [...phones, ...phones, ...phones]) {
         await world.visit(phone, async (page) => {
           await sleep(3000);
@@ -82,7 +83,7 @@ export const familyStories: Readonly<Record<string, Story>> = {
         });
         await asleep(world);
       }
-      assert.equal(world.server.loads - loads, 0);
+      assert.equal(loadsBy(world.server) - loads, 0);
     },
   ),
 

@@ -1,7 +1,6 @@
 /** `tabring serve`: the product's signaling server and keeper, with SQLite in a temporary folder. */
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { Replica } from '../../src/core/dynamo/replica/replica.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { Keeper } from '../../src/keeper/node/keeper.ts';
 import { OpenRooms } from '../../src/keeper/open-rooms.ts';
@@ -64,14 +63,6 @@ OpenRooms.prototype.wake = function (room, address) {
   return wake.call(this, room, address);
 };
 
-/** By process, how often a node has loaded all its entries. */
-const loads = new WeakMap<object, number>();
-const { complete } = Replica.prototype;
-Replica.prototype.complete = function () {
-  loads.set(callingProgram(), (loads.get(callingProgram()) ?? 0) + 1);
-  return complete.call(this);
-};
-
 export class Server implements Machine {
   readonly connection = new Connection({ up: 1000, down: 1000, roundTripMs: 0 });
   /** The keeper's folder. */
@@ -110,11 +101,6 @@ export class Server implements Machine {
   /** Since the last start. */
   get wakes(): number {
     return this.#woken?.wakes ?? 0;
-  }
-
-  /** How many of these wakes have loaded all entries of their room. */
-  get loads(): number {
-    return (this.program && loads.get(this.program)) ?? 0;
   }
 
   /** All rooms sleep, whatever they are doing, as at the limit of open rooms. */

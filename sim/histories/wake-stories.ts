@@ -1,6 +1,7 @@
 /** When a keeper's room wakes, it reads only the keys that it needs, unless its summary is out of date. */
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
+import { loadsBy } from './loads.ts';
 import type { Page } from './page.ts';
 import { sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
@@ -16,12 +17,12 @@ const current = (page: Page) => until('the tab is current', 10_000, () => page.s
 /** Runs `act` in the sleeping room, and returns how often the keeper has loaded all entries until its next sleep. */
 async function loadsOf(world: World, act: () => Promise<unknown>): Promise<number> {
   await rested(world);
-  const { loads, wakes } = world.server;
+  const [loads, { wakes }] = [loadsBy(world.server), world.server];
   await act();
   await sleep(1000);
   await asleep(world);
   assert.ok(world.server.wakes > wakes, 'the room has not woken');
-  return world.server.loads - loads;
+  return loadsBy(world.server) - loads;
 }
 
 const showsSoon = async (page: Page, editing: ReturnType<Page['add']>): Promise<void> => {

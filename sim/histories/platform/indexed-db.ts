@@ -87,7 +87,9 @@ export class Disk extends fake.IDBFactory {
 
   /** The size of all records. */
   get bytes(): number {
-    const stores = [...this._databases.values()].flatMap(({ rawObjectStores }) => [...rawObjectStores.values()]);
+    // The reserve for a full disk has only noise, and belongs to no room.
+    const databases = [...this._databases].flatMap(([name, database]) => (name === 'tabring/reserve' ? [] : database));
+    const stores = databases.flatMap(({ rawObjectStores }) => [...rawObjectStores.values()]);
     return serialize(stores.map(({ records }) => [...records.values()])).length;
   }
 
