@@ -1,4 +1,4 @@
-/** Links into rooms as people copy, keep and forward them. web/routes/shared-link.test.ts tests how a link is read. */
+/** Links into rooms as people copy, keep and forward them. web/routes/router.shared-link.test.ts tests how a link is read. */
 import { expect, type Page } from '@playwright/test';
 import { createSecret } from '../../src/index.ts';
 import { type Cluster, nth } from '../support/cluster.ts';

@@ -18,7 +18,7 @@ const specs = (folder: string, ...names: string[]): string[] => names.map((name)
 export const entries: Readonly<Record<Tier, readonly string[]>> = {
   // Quick, and in need of nothing but npm's packages.
   short: [
-    ...['src/', 'web/', 'bench/load/', 'scripts/test/', 'tests/repository/'],
+    ...['src/', 'web/', 'bench/load/', 'scripts/test/', 'tests/repository/', 'tests/stores/'],
     ...['sim/checkers/', 'sim/lessons/', 'sim/load/', 'sim/transcripts/', 'sim/world/'],
     ...tests('sim/scenarios', 'gets', 'paper', 'puts'),
     ...tests('src/browser/indexeddb', 'storage'),
@@ -38,6 +38,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
       'src/keeper/node/',
       'src/keeper/cloudflare/',
     ],
+    ...['bindings', 'browser', 'cli', 'node'].map((folder) => `tests/stores/${folder}/`),
     ...tests('src/room/revocation', 'rotating-transport'),
     ...tests('web/room-parts', 'second-clicks'),
     ...tests('tests/repository', 'browsers', 'walls', 'workflow'),
@@ -52,6 +53,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
       'web/picture/',
       'web/replay/',
     ],
+    ...['backup', 'files', 'yjs'].map((folder) => `tests/stores/${folder}/`),
     ...tests('sim/world', 'absurd'),
     ...tests(
       'src/collection',
@@ -62,8 +64,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
       'reference.property',
     ),
     ...tests('src/collection/item', 'item.property', 'page-loads'),
-    ...tests('src/store', 'aborted-opening', 'reopening.property'),
-    ...tests('src/store', 'store-load', 'store-outages', 'store-visits'),
+    ...tests('tests/stores/store', 'aborted-opening', 'load', 'outages', 'reopening.property', 'visits'),
     ...tests('src/wire', 'codec.property'),
     ...tests('tests/robustness', 'unknown-options'),
     ...tests('web/shop', 'cart-session', 'helper-shopping', 'shown-cart'),
@@ -88,7 +89,7 @@ export const entries: Readonly<Record<Tier, readonly string[]>> = {
     ...tests('sim/compare', 'builds'),
     // The largest values and messages.
     ...tests('sim/world', 'longest'),
-    ...tests('src/store', 'large-reads'),
+    ...tests('tests/stores/store', 'large-reads'),
     // Other browsers, networks and proxies.
     ...tests('tests/servers', 'keeper-behind-proxy', 'proxies'),
     ...specs('e2e/compatibility', 'browsers'),

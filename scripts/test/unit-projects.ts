@@ -6,7 +6,7 @@ import { root, testFiles, tierOf, tiers } from './tiers.ts';
 
 /** Tests that open sockets or replace the platform. */
 const ofThePlatform =
-  /^(cli|scripts|signaling-server|tests|src\/(bindings|browser|keeper\/(cloudflare|node)|network|node|server|vite))\/|rotating-transport/;
+  /^(cli|scripts|signaling-server|tests(?!\/stores)|tests\/stores\/(bindings|browser|cli|node)|src\/(bindings|browser|keeper\/(cloudflare|node)|network|node|server|vite))\/|rotating-transport/;
 const replacesGlobals =
   /vi\.(mock|doMock|resetModules|stub)|@vitest-environment|page\.fixture|fake-indexeddb|inspector\/promises/;
 

@@ -112,6 +112,6 @@ export const claims: readonly Mutant[] = [
     file: 'dynamo/capabilities/reach.ts',
     find: '(!this.isIntroduced &&',
     replace: '(false &&',
-    test: 'src/store/store-claims.test.ts',
+    test: 'tests/stores/store/claims.test.ts',
   },
 ];

@@ -105,7 +105,7 @@ export const reaped: readonly Mutant[] = [
     file: 'dynamo/replica/replica-answers.ts',
     find: 'const arriving = mayRename ?',
     replace: 'const arriving = false ?',
-    test: 'src/store/late-return.test.ts',
+    test: 'tests/stores/store/late-return.test.ts',
   },
   {
     name: 'a write of a key relies on the reaped set in an earlier write',

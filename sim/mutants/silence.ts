@@ -41,7 +41,7 @@ export const silence: readonly Mutant[] = [
     file: 'dynamo/coordinator/get.ts',
     find: 'r > 0 || isPatient ||',
     replace: 'r > 0 ||',
-    test: 'src/store/store-outages.test.ts',
+    test: 'tests/stores/store/outages.test.ts',
   },
   {
     name: 'silence: a put that no node answers is not kept',

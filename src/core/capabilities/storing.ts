@@ -3,7 +3,7 @@
  * owners, as a hint by fallback nodes, and by nodes that *hold* its prefix (keep all its keys for offline use). A chunk of a file has no
  * owners: it is stored by the nodes that store all files, and by its readers ([BLOB-10]). Other parts ask here, and so need no special cases
  * for chunks.
- * Tests: src/files/visits.test.ts, sim/scenarios/holds.test.ts.
+ * Tests: tests/stores/files/visits.test.ts, sim/scenarios/holds.test.ts.
  */
 
 import type { Facts } from '../dynamo/capabilities/facts.ts';

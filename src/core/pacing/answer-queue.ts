@@ -4,7 +4,7 @@
  * before its values are read.
  *
  * The invariant: an answer waits only for earlier answers to the same reader, so a slow reader holds up no other.
- * Tests: src/files/slow-connections.test.ts.
+ * Tests: tests/stores/files/slow-connections.test.ts.
  */
 
 import type { LongAnswer } from '../dynamo/extensions/pacing.ts';

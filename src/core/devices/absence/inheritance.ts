@@ -3,7 +3,7 @@
  * takes that data over ([ID-2]). This file merges the keys and the records of old deletions (the *reaped set*) into this node's
  * replica. Anti-entropy then brings the keys to their owners.
  * The invariant: a request is `done` only when the disk has all of it durably, since the other database is then deleted.
- * Tests: src/browser/heirs.test.ts.
+ * Tests: tests/stores/browser/heirs.test.ts.
  */
 
 import type { Needs } from '../../capabilities/needs.ts';

@@ -6,7 +6,7 @@
  *
  * The invariant: a node drops a chunk only when a node that stores all files has just committed its state. For a leaving node, any member
  * that stays is enough: that member passes the chunk on.
- * Tests: src/files/visits.test.ts.
+ * Tests: tests/stores/files/visits.test.ts.
  */
 import type { Needs } from '../../capabilities/needs.ts';
 import type { CopyOutcome } from '../../dynamo/repair/copy-queue.ts';

@@ -5,7 +5,7 @@
  *   request ─► the nodes name their versions ─► the values are loaded, each from one node ─► reply
  *
  * The invariant: a client gets one reply, and a search writes to no other node.
- * Tests: src/files/visits.test.ts.
+ * Tests: tests/stores/files/visits.test.ts.
  */
 
 import type { Needs } from '../../capabilities/needs.ts';

@@ -3,7 +3,7 @@
  * owners in the ring, so ordinary replication does not carry them. Each kept node gets all of a file's keys. Among tabs, the long chunks go to
  * only one witness, the file's *taker*, which saves this device's uplink. The other members fetch them from any node that has them.
  *
- * The invariant: a taker that fails holds no file up. Tests: sim/scenarios/meetings.test.ts, src/files/visits.test.ts.
+ * The invariant: a taker that fails holds no file up. Tests: sim/scenarios/meetings.test.ts, tests/stores/files/visits.test.ts.
  */
 import type { Needs } from '../../capabilities/needs.ts';
 import type { CopyOutcome } from '../../dynamo/repair/copy-queue.ts';

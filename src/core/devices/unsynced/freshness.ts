@@ -6,7 +6,7 @@
  *   stale ─ a source comes within reach ─► receiving ─ all is compared and fetched ─► current
  *
  * The invariant: a node is current only by comparisons that have ended since its contact with each source was last broken.
- * Tests: src/store/sync/freshness.test.ts.
+ * Tests: tests/stores/sync/freshness.test.ts.
  */
 
 import type { Needs } from '../../capabilities/needs.ts';

@@ -7,7 +7,7 @@
  * The invariant: if a disk names a run, it has all that the keeper has confirmed in that run. A backup from before or during the run does not.
  * Each wake needs its own name, since a backup may be of any sleep. The keeper remembers only its latest runs. So it also keeps the last runs of
  * each peer, or many wakes would push out the run of an absent device.
- * Tests: src/store/sync/restored-keeper.test.ts.
+ * Tests: tests/stores/sync/restored-keeper.test.ts.
  */
 import type { Needs } from '../../capabilities/needs.ts';
 import { keeperZone } from '../../dynamo/ring/kept.ts';

@@ -7,7 +7,7 @@
  *
  * The invariant: the keeper is asked about a key only while the note names its file or prefix, and not at each visit. If the keeper is
  * later replaced ([SYNC-6]) or restored from a backup ([SYNC-12]), all stored keys become unsynced, and are asked about again.
- * Tests: src/files/second-hand.test.ts.
+ * Tests: tests/stores/files/second-hand.test.ts.
  */
 
 import type { Needs } from '../../capabilities/needs.ts';

@@ -9,7 +9,7 @@
  * The invariant: the local commit waits for no other node, and for no other put. It marks the key as *unsynced* (not yet known
  * to be on another device), so the write is also sent after a reload.
  * Shortcut: with merged puts, typing in an item of 20 kB takes 685 kB instead of 1,237 kB.
- * Tests: src/files/own-disk.test.ts.
+ * Tests: tests/stores/files/own-disk.test.ts.
  */
 
 import type { Bulk } from '../../batching/bulk.ts';
