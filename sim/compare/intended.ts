@@ -20,11 +20,12 @@ const fieldsIn = ({ value }: Fact): Map<string, string[]> =>
 /** Whether the item has only gained titles, and differs otherwise in these fields at most. */
 function differsOnlyIn({ sequence, before, after }: Difference, ...names: string[]): boolean {
   const [had, has] = [fieldsIn(before), fieldsIn(after)];
+  const areAgreed = [before, after].every(({ value }) => /^\[[^\]]+\]$/.test(`${value}`));
   const isKept = (name: string): boolean =>
     name === 'title'
       ? (had.get(name) ?? []).every((title) => has.get(name)?.includes(title))
       : names.includes(name) || `${had.get(name)}` === `${has.get(name)}`;
-  return sequence?.kind === 'item' && had.size > 0 && has.size > 0 && [...had.keys(), ...has.keys()].every(isKept);
+  return sequence?.kind === 'item' && areAgreed && [...had.keys(), ...has.keys()].every(isKept);
 }
 
 export const intended: readonly Intended[] = [
