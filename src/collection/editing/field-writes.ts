@@ -129,14 +129,17 @@ export function incrementField(item: Item, name: string, shown: number | undefin
 export function addElement(item: Item, name: string, kind: 'add' | 'append', value: unknown, author: Author): void {
   const { stamp } = author;
   const checksum = elementChecksum(value);
-  const isEarlier = (entry: Entry): boolean => kind === 'add' && entry.kind === 'add' && entry.checksum === checksum;
-  let [first, last] = [Number.POSITIVE_INFINITY, stamp.time - 1];
-  for (const entry of fieldIn(item, name).entries) {
+  const { entries } = fieldIn(item, name);
+  const earlier: Addition[] = [];
+  let next = stamp.time;
+  for (const entry of entries) {
     if (!isAddition(entry)) continue;
-    if (isEarlier(entry)) first = Math.min(first, entry.place);
-    last = Math.max(last, entry.place);
+    if (kind === 'add' && entry.kind === 'add' && entry.checksum === checksum) earlier.push(entry);
+    next = Math.max(next, entry.place + 1);
   }
-  replace(item, name, author, isEarlier, { kind, stamp, value, checksum, place: Math.min(first, last + 1) });
+  const addition = { kind, stamp, value, checksum, place: Math.min(next, ...earlier.map(({ place }) => place)) };
+  if (earlier.length === 0) item.fields.set(name, entries.concat(addition));
+  else replace(item, name, author, (entry) => earlier.some((each) => each === entry), addition);
 }
 
 /** Takes the element out of the additions that the author saw, and out of each written array. */

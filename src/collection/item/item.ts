@@ -66,8 +66,8 @@ export interface Lost {
 
 export type Entry = Write | Increment | Addition | Removal | Lost;
 
-export const isWrite = (entry: Entry): entry is Write => 'counted' in entry;
-export const isAddition = (entry: Entry): entry is Addition => 'place' in entry;
+export const isWrite = (entry: Entry): entry is Write => !isAddition(entry) && 'counted' in entry;
+export const isAddition = (entry: Entry): entry is Addition => entry.kind === 'add' || entry.kind === 'append';
 export const isChange = (entry: Entry): boolean => !isWrite(entry) && entry.kind !== 'lost';
 /** Whether a user has chosen the entry's value. */
 export const isUsers = ({ kind }: Entry): boolean => kind !== 'implied' && kind !== 'default' && kind !== 'supplied';

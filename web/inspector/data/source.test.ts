@@ -130,7 +130,9 @@ test('[COLL-42] a counter has its written number and each device’s increments 
       .sort();
   expect(linesIn(siblings)).toEqual([`counted since +0.2 ${ben}`, `counted since −3 ${ann}`, `written 100 ${ann}`]);
   expect(linesIn(siblings, 'title')).toEqual([]);
-  const withoutDevices = siblings.map((text) => text.replace(/,\[\["[a-z0-9]+",[\d.]+\](,\["[a-z0-9]+",[\d.]+\])*\]/, ''));
+  const withoutDevices = siblings.map((text) =>
+    text.replace(/,\[\["[a-z0-9]+",[\d.]+\](,\["[a-z0-9]+",[\d.]+\])*\]/, ''),
+  );
   expect(linesIn(withoutDevices)).toEqual([
     'counted since −2.8 devices that the item does not name',
     `written 100 ${ann}`,
