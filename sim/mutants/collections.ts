@@ -181,7 +181,7 @@ const ofLaws: readonly Mutant[] = [
     find: "kind === 'append' || !present.has(checksum)",
     replace:
       "!field.entries.some((each) => each.kind === 'removal' && each.checksum === checksum) && !present.has(checksum)",
-    test: 'src/collection/item/sets.test.ts',
+    test: 'src/collection/item/item.sets.test.ts',
   },
   {
     name: 'collection: an undo wins against a concurrent edit',
@@ -195,14 +195,14 @@ const ofLaws: readonly Mutant[] = [
     file: '../collection/editing/apply-edit.ts',
     find: '[...overtaken, ...unread]',
     replace: 'overtaken',
-    test: 'src/collection/reference.property.test.ts',
+    test: 'src/collection/collection.reference.test.ts',
   },
   {
     name: 'collection: the defaults of a later start stay',
     file: '../collection/item/item.ts',
     find: '!isSameStart(item.start, start)',
     replace: 'false',
-    test: 'src/collection/reference.property.test.ts',
+    test: 'src/collection/collection.reference.test.ts',
   },
 ];
 

@@ -1,9 +1,9 @@
 /** The opening of a collection on a disk that is slow, or fails. */
 import { expect, test, vi } from 'vitest';
-import { sleep } from '../async/sleep.ts';
-import { nobody, open, optionsOn, ring, within } from '../store/store.fixture.ts';
-import { tea, todosOf } from './collection.fixture.ts';
-import { openCollection } from './open-collection.ts';
+import { sleep } from '../../../src/async/sleep.ts';
+import { tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import { openCollection } from '../../../src/collection/open-collection.ts';
+import { nobody, open, optionsOn, ring, within } from '../../../src/store/store.fixture.ts';
 
 /** A store whose disk has one item, and takes 30 s to list its keys. */
 async function slowStore() {

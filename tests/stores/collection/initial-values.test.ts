@@ -1,12 +1,23 @@
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { isolate, ring, until, within } from '../../store/store.fixture.ts';
-import { tea, todosOf } from '../collection.fixture.ts';
-import type { Edit } from '../editing/edit.ts';
-import { add, deletion, increment, meet, patch, remove, seed, set, Tab, unset } from '../editing/model.fixture.ts';
-import { MissingItemError } from '../errors.ts';
-import type { Fields } from '../json.ts';
-import { Page } from '../schema/lens.fixture.ts';
+import { tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import type { Edit } from '../../../src/collection/editing/edit.ts';
+import {
+  add,
+  deletion,
+  increment,
+  meet,
+  patch,
+  remove,
+  seed,
+  set,
+  Tab,
+  unset,
+} from '../../../src/collection/editing/model.fixture.ts';
+import { MissingItemError } from '../../../src/collection/errors.ts';
+import type { Fields } from '../../../src/collection/json.ts';
+import { Page } from '../../../src/collection/schema/lens.fixture.ts';
+import { isolate, ring, until, within } from '../../../src/store/store.fixture.ts';
 
 const line = { name: 'cola', quantity: 0, tags: ['cold'] };
 const creating = (edit: Edit, initial: Fields = line): Edit => ({ ...edit, initial });

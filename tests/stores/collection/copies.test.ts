@@ -1,9 +1,9 @@
 /** Which lists a device has a copy of, and what a list without one says. */
 import { expect, test } from 'vitest';
-import { limits } from '../core/limits.ts';
-import { newDisk, open, ring, until, within } from '../store/store.fixture.ts';
-import { type Todo, tea, todosOf } from './collection.fixture.ts';
-import { openCollection } from './open-collection.ts';
+import { type Todo, tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import { openCollection } from '../../../src/collection/open-collection.ts';
+import { limits } from '../../../src/core/limits.ts';
+import { newDisk, open, ring, until, within } from '../../../src/store/store.fixture.ts';
 
 test('[HOLD-21] a list says that the device has no copy until it has loaded, also after a reload', async () => {
   const { hub, a } = await ring(1);

@@ -2,10 +2,10 @@
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { within } from '../store/store.fixture.ts';
-import { slowPair } from './call-order.fixture.ts';
-import { MissingItemError } from './errors.ts';
-import { openCollection } from './open-collection.ts';
+import { slowPair } from '../../../src/collection/call-order.fixture.ts';
+import { MissingItemError } from '../../../src/collection/errors.ts';
+import { openCollection } from '../../../src/collection/open-collection.ts';
+import { within } from '../../../src/store/store.fixture.ts';
 
 type Item = Record<string, number>;
 

@@ -1,13 +1,13 @@
 /** A store that closes while writes are under way. Its wait follows the fake clock here. */
 import * as fc from 'fast-check';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { ClosedError } from '../api/errors.ts';
-import { SharedCollection } from '../bindings/shared-collection.ts';
-import { openFiles } from '../files/index.ts';
-import { flushMs } from '../store/flushes.ts';
-import { within } from '../store/store.fixture.ts';
-import { openSync } from '../store/sync/open-sync.ts';
-import { type App, troubledDevice } from './write-rules.fixture.ts';
+import { ClosedError } from '../../../src/api/errors.ts';
+import { SharedCollection } from '../../../src/bindings/shared-collection.ts';
+import { type App, troubledDevice } from '../../../src/collection/write-rules.fixture.ts';
+import { openFiles } from '../../../src/files/index.ts';
+import { flushMs } from '../../../src/store/flushes.ts';
+import { within } from '../../../src/store/store.fixture.ts';
+import { openSync } from '../../../src/store/sync/open-sync.ts';
 
 beforeEach(() => {
   const timeout = vi.spyOn(AbortSignal, 'timeout').mockImplementation((ms) => {

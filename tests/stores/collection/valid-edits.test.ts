@@ -2,15 +2,15 @@
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { StorageError } from '../../api/errors.ts';
-import { ring, within } from '../../store/store.fixture.ts';
-import { tea, todosOf } from '../collection.fixture.ts';
-import type { Edit } from '../editing/edit.ts';
-import { add, deletion, increment, meet, patch, remove, set } from '../editing/model.fixture.ts';
-import { inverseOf } from '../editing/undo.ts';
-import { InvalidItemError, MissingItemError } from '../errors.ts';
-import { failWith, spyOnPuts } from '../puts.fixture.ts';
-import { Page } from './lens.fixture.ts';
+import { StorageError } from '../../../src/api/errors.ts';
+import { tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import type { Edit } from '../../../src/collection/editing/edit.ts';
+import { add, deletion, increment, meet, patch, remove, set } from '../../../src/collection/editing/model.fixture.ts';
+import { inverseOf } from '../../../src/collection/editing/undo.ts';
+import { InvalidItemError, MissingItemError } from '../../../src/collection/errors.ts';
+import { failWith, spyOnPuts } from '../../../src/collection/puts.fixture.ts';
+import { Page } from '../../../src/collection/schema/lens.fixture.ts';
+import { ring, within } from '../../../src/store/store.fixture.ts';
 
 const purse = z
   .object({ title: z.string(), sum: z.number().min(0), limit: z.number(), tags: z.array(z.string()).max(2) })

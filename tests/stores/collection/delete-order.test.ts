@@ -1,13 +1,13 @@
 /** A delete does not overtake the earlier edits of its store's collections. */
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { StorageError } from '../api/errors.ts';
-import { utf8Of } from '../core/basics/utf8.ts';
-import { orderLimits } from '../store/requests/write-order.ts';
-import { ring, within } from '../store/store.fixture.ts';
-import type { CollectionOptions } from './api.ts';
-import { type Todo, tea, todosOf } from './collection.fixture.ts';
-import { failWith, spyOnPuts } from './puts.fixture.ts';
+import { StorageError } from '../../../src/api/errors.ts';
+import type { CollectionOptions } from '../../../src/collection/api.ts';
+import { type Todo, tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import { failWith, spyOnPuts } from '../../../src/collection/puts.fixture.ts';
+import { utf8Of } from '../../../src/core/basics/utf8.ts';
+import { orderLimits } from '../../../src/store/requests/write-order.ts';
+import { ring, within } from '../../../src/store/store.fixture.ts';
 
 const { putsAtOnce } = orderLimits;
 const ids = Array.from({ length: putsAtOnce + 20 }, (_, at) => `${at}`);

@@ -1,15 +1,25 @@
 /** Several versions of one application in a room. */
 import { describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { attachmentsOf } from '../../store/internals.ts';
-import { ring, until, within } from '../../store/store.fixture.ts';
-import { jsonBytes, tea, todosOf } from '../collection.fixture.ts';
-import { editedFields } from '../editing/edit.ts';
-import { add, id, increment, meet, patch, remove, seed, set, unset } from '../editing/model.fixture.ts';
-import { OutdatedError } from '../errors.ts';
-import type { Migrate } from '../item/upgrade.ts';
-import { openCollection } from '../open-collection.ts';
-import { Page } from './lens.fixture.ts';
+import { jsonBytes, tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import { editedFields } from '../../../src/collection/editing/edit.ts';
+import {
+  add,
+  id,
+  increment,
+  meet,
+  patch,
+  remove,
+  seed,
+  set,
+  unset,
+} from '../../../src/collection/editing/model.fixture.ts';
+import { OutdatedError } from '../../../src/collection/errors.ts';
+import type { Migrate } from '../../../src/collection/item/upgrade.ts';
+import { openCollection } from '../../../src/collection/open-collection.ts';
+import { Page } from '../../../src/collection/schema/lens.fixture.ts';
+import { attachmentsOf } from '../../../src/store/internals.ts';
+import { ring, until, within } from '../../../src/store/store.fixture.ts';
 
 const first = z.object({ name: z.string(), done: z.boolean() });
 const second = z.object({ title: z.string(), done: z.boolean(), likes: z.number() });

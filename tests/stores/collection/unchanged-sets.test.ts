@@ -1,15 +1,15 @@
 /** A set that changes nothing, as when an application saves all items of its own state. */
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { StorageError } from '../api/errors.ts';
-import type { Context } from '../api/request-options.ts';
-import { heal, idOf, isolate, newDisk, open, ring, until, within } from '../store/store.fixture.ts';
-import { pass, Server, synced } from '../store/sync/sync.fixture.ts';
-import { MemoryHub } from '../testing/memory-transport.ts';
-import type { Collection } from './api.ts';
-import { jsonBytes, type Todo, tea, todosOf } from './collection.fixture.ts';
-import type { LiveCollection } from './collection.ts';
-import { failWith, spyOnPuts } from './puts.fixture.ts';
+import { StorageError } from '../../../src/api/errors.ts';
+import type { Context } from '../../../src/api/request-options.ts';
+import type { Collection } from '../../../src/collection/api.ts';
+import { jsonBytes, type Todo, tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import type { LiveCollection } from '../../../src/collection/collection.ts';
+import { failWith, spyOnPuts } from '../../../src/collection/puts.fixture.ts';
+import { heal, idOf, isolate, newDisk, open, ring, until, within } from '../../../src/store/store.fixture.ts';
+import { pass, Server, synced } from '../../../src/store/sync/sync.fixture.ts';
+import { MemoryHub } from '../../../src/testing/memory-transport.ts';
 
 const saveAll = (todos: Collection<Todo>) =>
   Promise.all([...todos.snapshot().items].map(([id, item]) => todos.set(id, structuredClone(item))));

@@ -1,12 +1,12 @@
 /** Calls that overlap a read of their key. */
 import { expect, test, vi } from 'vitest';
-import { UnreachableError } from '../api/errors.ts';
-import { orderLimits } from '../store/requests/write-order.ts';
-import { isolate, ring, stranger, until, within } from '../store/store.fixture.ts';
-import { slowPair } from './call-order.fixture.ts';
-import { tea, todosOf } from './collection.fixture.ts';
-import { collectionLimits } from './limits.ts';
-import { spyOnPuts } from './puts.fixture.ts';
+import { UnreachableError } from '../../../src/api/errors.ts';
+import { slowPair } from '../../../src/collection/call-order.fixture.ts';
+import { tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import { collectionLimits } from '../../../src/collection/limits.ts';
+import { spyOnPuts } from '../../../src/collection/puts.fixture.ts';
+import { orderLimits } from '../../../src/store/requests/write-order.ts';
+import { isolate, ring, stranger, until, within } from '../../../src/store/store.fixture.ts';
 
 test('[API-31] a delete that is aborted while it waits for an update deletes nothing', async () => {
   const { store } = await slowPair(100);

@@ -5,10 +5,16 @@
  */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { until, within } from '../store/store.fixture.ts';
-import { openSync } from '../store/sync/open-sync.ts';
-import { MissingItemError } from './errors.ts';
-import { type App, type Connection, type Item, type Items, troubledDevice } from './write-rules.fixture.ts';
+import { MissingItemError } from '../../../src/collection/errors.ts';
+import {
+  type App,
+  type Connection,
+  type Item,
+  type Items,
+  troubledDevice,
+} from '../../../src/collection/write-rules.fixture.ts';
+import { until, within } from '../../../src/store/store.fixture.ts';
+import { openSync } from '../../../src/store/sync/open-sync.ts';
 
 const runs = { seed: Number(process.env.SEEDS_FROM ?? 1), numRuns: Number(process.env.SEEDS ?? 25) };
 vi.setConfig({ testTimeout: 60_000 + 1000 * runs.numRuns });

@@ -1,8 +1,8 @@
 /** Edits of an item that has not loaded. */
 import { expect, test, vi } from 'vitest';
-import { within } from '../../store/store.fixture.ts';
-import { slowPair } from '../call-order.fixture.ts';
-import { type Todo, tea, todosOf } from '../collection.fixture.ts';
+import { slowPair } from '../../../src/collection/call-order.fixture.ts';
+import { type Todo, tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import { within } from '../../../src/store/store.fixture.ts';
 
 /** Two lists on a slow line. `item` is on its way to the first. */
 async function listsWith(item?: Todo) {

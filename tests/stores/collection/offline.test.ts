@@ -1,11 +1,11 @@
 /** Collections in a page with IndexedDB, whose node is alone. */
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Store, StoreOptions } from '../api/api.ts';
-import { signaling } from '../browser/page.fixture.ts';
-import { createSecret, openCollection, openStore } from '../index.ts';
-import { attachmentsOf } from '../store/internals.ts';
-import { orderLimits } from '../store/requests/write-order.ts';
-import { spyOnPuts } from './puts.fixture.ts';
+import type { Store, StoreOptions } from '../../../src/api/api.ts';
+import { signaling } from '../../../src/browser/page.fixture.ts';
+import { spyOnPuts } from '../../../src/collection/puts.fixture.ts';
+import { createSecret, openCollection, openStore } from '../../../src/index.ts';
+import { attachmentsOf } from '../../../src/store/internals.ts';
+import { orderLimits } from '../../../src/store/requests/write-order.ts';
 
 const stores: Store<Uint8Array>[] = [];
 afterEach(async () => {

@@ -1,11 +1,11 @@
 /** The opening of a list on a device that has no copy of it. "At once" means that the fake clock stands still. */
 import { expect, test, vi } from 'vitest';
-import { ClosedError } from '../api/errors.ts';
-import { idOf, newDisk, nobody, open, ring, until, within } from '../store/store.fixture.ts';
-import { slowPair } from './call-order.fixture.ts';
-import { type Todo, tea, todosOf } from './collection.fixture.ts';
-import { collectionLimits } from './limits.ts';
-import { openCollection, openLiveCollection } from './open-collection.ts';
+import { ClosedError } from '../../../src/api/errors.ts';
+import { slowPair } from '../../../src/collection/call-order.fixture.ts';
+import { type Todo, tea, todosOf } from '../../../src/collection/collection.fixture.ts';
+import { collectionLimits } from '../../../src/collection/limits.ts';
+import { openCollection, openLiveCollection } from '../../../src/collection/open-collection.ts';
+import { idOf, newDisk, nobody, open, ring, until, within } from '../../../src/store/store.fixture.ts';
 
 /** The other device has 50 items, of which the ring gives a visitor none. Its answers take `ms`. */
 async function firstVisit(ms: number) {
