@@ -82,6 +82,21 @@ describe('links', () => {
     expect([Math.min(...links), Math.max(...links)]).toEqual([6, 6]);
   });
 
+  test('[CROWD-5] visitors that cannot link with one member still spread over the others', () => {
+    const crowd = new SmallCrowd(0);
+    const [behindNat, member] = [crowd.host(7), crowd.host(3)];
+    const isVisitor = (node: string): boolean => crowd.hosts.indexOf(crowd.of(node)) > 7;
+    crowd.world.mesh.allows = (...ends) => !(ends.includes(behindNat.id) && ends.some(isVisitor));
+    crowd.keepVisiting();
+    crowd.arrive(7);
+    crowd.wait(60_000);
+    crowd.world.stop(member, 'close');
+    crowd.wait(20_000);
+    crowd.world.start(member);
+    const visitorsOf = () => crowd.visitors.filter((visitor) => crowd.gatewaysOf(visitor).includes(member));
+    crowd.until(() => visitorsOf().length === 2, 'the member to have its share');
+  });
+
   test('[CROWD-7] at rest, a tab in a larger crowd sends no more messages', () => {
     const crowd = new SmallCrowd(24);
     const rates = () => {

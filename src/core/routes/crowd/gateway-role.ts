@@ -55,7 +55,7 @@ export class GatewayRole {
   #request: Pick<GatewayStatus, 'moveTo' | 'join'> = {};
   #remindedAt = 0;
   #movedAt = 0;
-  /** By visitor, the members to which it was redirected since `#news` has changed. A visitor behind a NAT follows no redirect, so none is repeated. */
+  /** By visitor, the members to which it was redirected since `#news` has changed. A visitor may be unable to follow a redirect, so none is repeated. */
   readonly #redirected = new Map<NodeId, readonly NodeId[]>();
   /** Since when each member has had no link. */
   #unlinkedAt = new Map<NodeId, number>();

@@ -49,10 +49,9 @@ export class GatewayTries {
     return untried ?? [...this.#tried.keys()].find((node) => members.includes(node) && this.allows(node));
   }
 
-  /** A visitor that has failed to link with a present member is probably behind a NAT. It leaves the balancing of gateways to other visitors. */
+  /** A failure rules out only that member: the NAT may be the member's, and then all visitors fail with it. */
   allowsRedirect(member: NodeId): boolean {
-    const hasFailed = [...this.#present].some((node) => this.#tried.get(node) === 'failed');
-    return !hasFailed && this.allows(member);
+    return this.#tried.get(member) !== 'failed' && this.allows(member);
   }
 
   dialled(member: NodeId): void {
