@@ -8,7 +8,7 @@
  * 2. send at once every message that has no `after`. Hold one with `after` until that write, of this
  *    or an earlier Ready, is complete, and drop it if the write fails. When a write has ended, feed
  *    `written` or `write-failed` BEFORE anything else, then send the messages that waited for it.
- *    Feed a message to the node itself back as an input (a Ready has only those with `after`);
+ *    If a message is addressed to this node, feed it back as an input. Such a message always has `after`;
  * 3. answer each of `reads`, in any order. If the storage is lost first, answer from the next one;
  * 4. hand `replies` to their clients, keep links to the nodes in `dial`, and call with `wake` at `wakeAt` at the latest.
  *

@@ -81,6 +81,7 @@ export class Puts implements CallOwner {
     on.callers.set('put', this);
   }
 
+  /** `client`: the id of the client's request. `mayWait`: batching may hold the put's messages back. */
   request(client: number, request: NamedPut, mayWait = false): void {
     const env = this.#env;
     const { key, w } = request;
@@ -93,6 +94,7 @@ export class Puts implements CallOwner {
     if (fanout.targets.length < needed && makesUpQuorum(env)) keepHere(env, key, fanout);
     const id = env.calls.begin('put');
     const write = this.begin(client, request);
+    // `news` is the write with its clock shortened to the latest writers ([VER-9]).
     // A write with a long value keeps its whole clock. If it were shortened, an owner might ask for the write again, and get the value twice.
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
     // A held put has its dot from its own commit, and the node may have taken a new name since.

@@ -56,6 +56,7 @@ export class Entrance {
     const isOnlyNews = replica.uncommitted(key) === undefined;
     writer.hears(key, state.seen);
     const write = replica.merge(key, state, {
+      // The absent owners of a hint. An owner's own copy has none.
       keptFor: env.copies.keptFor(key, origin),
       strict: 'strict' in origin ? origin.strict : mustBeStrict(env.options),
       confirm: origin.way === 'hint' || origin.way === 'sync',
