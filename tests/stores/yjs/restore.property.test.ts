@@ -59,7 +59,7 @@ class History {
   }
 
   /**
-   * Whether the word was typed into a text that another user deleted concurrently (restores/deleted-blocks.test.ts). If that deletion
+   * Whether the word was typed into a text that another user deleted concurrently (deleted-blocks.test.ts). If that deletion
    * followed a restore that the typist had missed, a conflict must still have the word.
    */
   isLostInPlainYjs(word: string): boolean {
