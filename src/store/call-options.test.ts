@@ -63,3 +63,12 @@ test('[INV-5] a readOnly store changes no setting, member or keeper of its room'
     await expect(call).rejects.toThrow('this store is readOnly');
   expect(reader.view().ring.history).toBe(history);
 });
+
+test('[API-1] an option of another method may be undefined, as in a wrapper that passes all on', async () => {
+  const { a } = await ring(1);
+  const none = { r: undefined, w: undefined, context: undefined } as never;
+  await within(a.put('k', ['tea'], none));
+  await within(a.update('k', () => ['milk'], none));
+  expect((await within(a.get('k', none))).values).toEqual([['milk']]);
+  await expect(a.put('k', [], { contxt: undefined } as never)).rejects.toThrow('did you mean context?');
+});

@@ -29,6 +29,12 @@ const optionsOf = {
 
 export type Method = keyof typeof optionsOf;
 
+const allNames = [...new Set(Object.values(optionsOf).flat())];
+
+/** A wrapper may pass all options on to each method. One that is undefined asks for nothing. */
+const idleIn = (options: CallOptions, own: readonly string[]): string[] =>
+  allNames.filter((name) => name in Object(options) && !own.includes(name) && optionOf(options, name) === undefined);
+
 /** The result of a get or a put may be passed as options, for its context. These are its other fields. */
 const ofResults = ['values', 'dots', 'found', 'replicas', 'quorum', 'acks', 'hinted', 'durable', 'kept'];
 
@@ -39,7 +45,7 @@ const isResult = (options: unknown): boolean =>
 export function givenOptions(method: Method, options: CallOptions, n: () => number): Given<CallOptions> {
   const names: readonly (keyof CallOptions)[] = optionsOf[method];
   const takesResult = names.includes('context') && isResult(options);
-  checkNames(`${method}: options`, options, takesResult ? [...names, ...ofResults] : names);
+  checkNames(`${method}: options`, options, [...names, ...(takesResult ? ofResults : []), ...idleIn(options, names)]);
   const read: Record<string, unknown> = Object.create(null);
   for (const name of names) read[name] = optionOf(options, name);
   const { signal, r, w, context, values, prefix, deleted, known, hold, within } = read as Given<CallOptions>;
