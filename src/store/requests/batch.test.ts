@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { KeyError } from '../../api/errors.ts';
+import { importRoom } from '../../backup/restore/import-room.ts';
 import { type CartItems, ring, within } from '../store.fixture.ts';
 
 const entriesOf = (...keys: string[]) => keys.map((key): [string, CartItems] => [key, ['tea']]);
@@ -30,4 +31,28 @@ test('[API-41] it rejects with the reason of its signal', async () => {
   await expect(within(Promise.resolve(a.putMany(entriesOf('a'), { signal: AbortSignal.abort(reason) })))).rejects.toBe(
     reason,
   );
+});
+
+test('[API-41] a loop over an awaited batch gets each outcome, also those that have failed', async () => {
+  const { a } = await ring(1);
+  const batch = a.putMany(entriesOf('a', '', 'b'));
+  const failing = batch.catch((error: unknown) => error);
+  const keysOf = async () => (await within(Array.fromAsync(batch))).map(({ key }) => key).sort();
+  expect(await keysOf()).toEqual(['', 'a', 'b']);
+  expect(await failing).toBeInstanceOf(AggregateError);
+  expect(await keysOf()).toEqual(['', 'a', 'b']);
+});
+
+test('[API-41] awaiting a batch that a loop has begun is refused, and takes no outcome from the loop', async () => {
+  const { a } = await ring(1);
+  const batch = a.putMany(entriesOf('a', '', 'b'));
+  const looping = Array.fromAsync(batch);
+  await expect(within(Promise.resolve(batch))).rejects.toThrow('a loop has begun');
+  expect(await within(looping)).toHaveLength(3);
+});
+
+test('[API-41] an awaited import names the line that has failed', async () => {
+  const { a } = await ring(1);
+  const file = new Blob(['{"key":"a","value":[]}\n{"ke\n{"key":"b","value":[]}\n']);
+  await expect(within(importRoom(a, file).then())).rejects.toThrow('The first, in line 2:');
 });
