@@ -219,3 +219,22 @@ test('[YJS-6] a tab that only reads writes nothing while another compacts', asyn
   expect(ben.text.length).toBe(ada.text.length);
   expect(put).not.toHaveBeenCalled();
 });
+
+test('[YJS-5] a next page that opens while it is cut off frees the text once it is back', async () => {
+  const { a, opened, disks } = await ring(3);
+  const ada = await editorOf(a);
+  ada.text.insert(0, password);
+  await rest();
+  ada.text.delete(0, password.length);
+  await within(ada.provider.destroy());
+  await rest();
+  isolate(opened, a);
+  await rest();
+  await editorOf(a);
+  await rest();
+  expect(disks.flatMap(piecesOn)).not.toEqual([]);
+  heal(opened);
+  await rest();
+  await rest();
+  expect(disks.flatMap(piecesOn)).toEqual([]);
+});

@@ -56,6 +56,11 @@ export class Compaction {
     this.#sweepSoon();
   }
 
+  /** The log has what the room has, perhaps again. A tab that has not edited sweeps only then. */
+  caughtUp(): void {
+    if (!this.#hasWritten) this.#sweepSoon();
+  }
+
   /**
    * Frees the edits that have missed the document's deletion, if none of them can be read ([YJS-14]). They stay until the name has a new
    * text, since a restore makes them readable.

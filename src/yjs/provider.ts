@@ -362,6 +362,7 @@ export class TabringProvider {
 
   #take({ changes, status }: PrefixChanges<Uint8Array>, news: News): void {
     const wasOnlyForUnchecked = !this.#shared && this.#batches.needsLog;
+    if (this.#hasOpened && status === 'live' && this.#watchStatus !== 'live') this.#compaction.caughtUp();
     this.#watchStatus = status;
     const hadContent = this.doc.isLoaded && this.#hasContent();
     for (const { error } of changes.values()) if (error) this.#report(error);
