@@ -4,8 +4,8 @@
  */
 
 import { addsToNote, forEachPeer, type Listeners } from './capabilities/events.ts';
-import type { DynamoParts } from './parts.ts';
 import type { JoinOnRequest } from './membership/join-on-request.ts';
+import type { DynamoParts } from './parts.ts';
 
 export function dynamoListeners(parts: DynamoParts, lifecycle: JoinOnRequest): Listeners {
   const { env, membership, detector, directLinks, replica, answers, note, waiting, puts, gets } = parts;

@@ -12,8 +12,8 @@ import type { Input, Ready, Send } from '../ready.ts';
 import { type Answer, answerTypes } from '../step/calls.ts';
 import type { Handlers } from '../step/handlers.ts';
 import type { CallTimer } from '../step/timers.ts';
-import type { DynamoParts } from './parts.ts';
 import { check } from './coordinator/checks.ts';
+import type { DynamoParts } from './parts.ts';
 import type { KeyState } from './version/state.ts';
 import { type Explanation, explanationOf, type Held, heldBy, type RingView, ringViewOf } from './view.ts';
 

@@ -20,8 +20,7 @@ export function noteRoomOfTab(): void {
 }
 
 /** False also if the browser refuses the storage. */
-export const isNewTab = (): boolean =>
-  withStorage((storage) => !storage.getItem(note), 'sessionStorage') === true;
+export const isNewTab = (): boolean => withStorage((storage) => !storage.getItem(note), 'sessionStorage') === true;
 
 const questions = {
   en: 'This link leads to a room that was removed from this device. Open that room again?',

@@ -8,7 +8,7 @@
 import type { Needs } from '../../capabilities/needs.ts';
 import type { Membership } from '../../dynamo/membership/membership.ts';
 import type { NodeId } from '../../ids.ts';
-import type { VisitorStatus, MessageOf } from '../../message.ts';
+import type { MessageOf, VisitorStatus } from '../../message.ts';
 import type { LinkPlan } from '../../ready.ts';
 import type { Crowd } from './crowd.ts';
 import type { GatewayRole } from './gateway-role.ts';

@@ -14,8 +14,8 @@
  */
 
 import type { Needs } from '../../capabilities/needs.ts';
-import type { DynamoParts } from '../../dynamo/parts.ts';
 import type { Detector } from '../../dynamo/membership/detector.ts';
+import type { DynamoParts } from '../../dynamo/parts.ts';
 import type { NodeId } from '../../ids.ts';
 import { isRelayed, isVisitorMessage, type Relayed } from '../../message.ts';
 import { lengthOf } from '../../message-contents.ts';
