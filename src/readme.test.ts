@@ -563,6 +563,41 @@ test('[YJS-15] the example of a new kind of block in the guide locks its editor 
   await store.close();
 });
 
+test('the examples of an editor in the guide run, and print what they say', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  await using store = await openAlone({ room: 'kitchen', signaling: false });
+
+  // example begins
+  interface Shape {
+    color: string;
+    box: { x: number; y: number };
+  }
+  const shapes = await openCollection<Shape>(store, 'shape/');
+  await shapes.set('a', { color: 'red', box: { x: 0, y: 0 } });
+
+  const bases = new Map(shapes.snapshot().items); // what the editor has loaded
+  function save(id: string, shape: Shape) {
+    const base = bases.get(id);
+    bases.set(id, structuredClone(shape)); // what you have saved is the next base
+    return shapes.set(id, shape, { base });
+  }
+
+  await shapes.patch('a', { color: 'blue' }); // as if by another tab
+  await save('a', { color: 'red', box: { x: 5, y: 5 } });
+  console.log(shapes.get('a')?.color); // 'blue': the editor has changed only the box
+  // example ends
+
+  // example begins
+  const end = shapes.beginStep(); // at pointerdown
+  for (const x of [10, 20, 30]) await shapes.patch('a', { box: { x, y: 5 } });
+  end(); // at pointerup and pointercancel
+  await shapes.undo();
+  console.log(shapes.get('a')?.box.x); // 5
+  // example ends
+
+  expect(log.mock.calls).toEqual([['blue'], [5]]);
+});
+
 test('the example without a server in the guide runs, and prints what it says', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const openStore = (options: tabring.StoreOptions<Uint8Array>) =>
