@@ -132,7 +132,7 @@ test('[INV-2] [ID-9] a tab keeps its room at a link within the page, and forgets
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Invite', exact: true })).toBeVisible();
 
   await page.evaluate(() => roomsPage.erase());
-  expect(await page.evaluate(() => Object.keys(sessionStorage))).toEqual(['tabring/had-room']);
+  expect(await page.evaluate(() => Object.keys(sessionStorage))).toEqual([]);
   await page.reload();
   await expect(page).toHaveURL(office.url());
 

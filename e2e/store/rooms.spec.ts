@@ -45,7 +45,7 @@ const traces = (page: Page): Promise<string[]> =>
     const databases = (await indexedDB.databases()).map(({ name = '' }) => name);
     const all = [...databases, ...records.map(String), ...Object.keys(localStorage), ...Object.keys(sessionStorage)];
     return [...all, location.hash].filter(
-      (name) => !/^(tabring\/(profile|places|reserve|zone|secret|had-room|logged-out\/\w{8}))?$/.test(name),
+      (name) => !/^(tabring\/(profile|places|reserve|zone|secret|logged-out\/\w{8}))?$/.test(name),
     );
   });
 
@@ -230,7 +230,7 @@ test('[INV-7] the options from before a logout open the room no more, unlike its
   expect(await rooms(first)).toHaveLength(1);
 });
 
-test('[INV-8] after a logout, an invitation passes a login page that reloads, and a used tab asks', async ({
+test('[INV-8] after a logout, the user is asked if her invitation passes a login page that reloads', async ({
   cluster,
   server,
 }) => {
@@ -254,11 +254,7 @@ test('[INV-8] after a logout, an invitation passes a login page that reloads, an
   expect(await erase(first)).toBe('erased');
 
   const fresh = await device.newPage();
-  expect([await logIn(fresh, false), questions]).toEqual([link, []]);
-  expect(await erase(fresh)).toBe('erased');
-
-  await first.evaluate(() => sessionStorage.clear());
-  expect(await logIn(first, false)).not.toBe(link);
-  expect(await logIn(first, true)).toBe(link);
+  expect(await logIn(fresh, false)).not.toBe(link);
+  expect(await logIn(fresh, true)).toBe(link);
   expect(questions).toEqual(Array(2).fill(expect.stringContaining('Open that room again?')));
 });

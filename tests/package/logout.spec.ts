@@ -119,9 +119,7 @@ test('[APP-3] [INV-7] a tab from before a revocation says that it cannot save, i
 
   await logOut(fresh);
   await expect(stale.locator('body')).toContainText(removed);
-  await expect
-    .poll(() => stale.evaluate(() => [location.hash, ...Object.keys(sessionStorage)]))
-    .toEqual(['', 'tabring/had-room']);
+  await expect.poll(() => stale.evaluate(() => [location.hash, ...Object.keys(sessionStorage)])).toEqual(['']);
   await stale.reload();
   await expectOtherRoom(stale, link);
 });

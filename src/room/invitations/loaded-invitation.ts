@@ -5,12 +5,10 @@
  * The invariant: the hash counts only if the user has just followed it, and only until the page has dealt with it. So it undoes no logout
  * and no change to another room.
  */
-
 import { takeFollowed } from '../../api/followed-link.ts';
 import { watchLinks } from './address-changes.ts';
 import { type Invitation, readInvitation as read, roomOfLink } from './invitation.ts';
 import { removeMark } from './logged-out.ts';
-import { isNewTab } from './reloaded.ts';
 
 export interface LoadedAddress {
   /** The hash of the address when the page imported Tabring. */
@@ -39,8 +37,8 @@ function loadedNow(): LoadedAddress {
   const hash = globalThis.location?.hash ?? '';
   const isNoted = hash !== '' && takeFollowed() === hash;
   const isFollowed = entry?.type === 'navigate' || isNoted;
-  // Neither can wait for `pageInvitation`: the page may first show its login, and reload ([INV-7], [INV-8]).
-  if (isFollowed || (entry?.type === 'reload' && isNewTab())) removeMark(roomOfLink(hash));
+  // Neither can wait for `pageInvitation`: the page may first show its login, and reload ([INV-7]).
+  if (isFollowed) removeMark(roomOfLink(hash));
   watchLinks();
   return {
     hash,

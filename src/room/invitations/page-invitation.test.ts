@@ -339,13 +339,13 @@ test('[INV-7] the user is told if a router removes the invitation of a logout be
   expect(told()).toEqual(both);
 });
 
-/** Logs out of a room, runs `meanwhile`, and loads the page with the room's invitation. */
-async function loadAfterLogout(type: string, answer: boolean, meanwhile: (page: EventTarget) => void) {
+/** Logs out of a room, clears the tab's storage, and loads the page with the room's invitation. */
+async function loadAfterLogout(type: string, answer: boolean) {
   const before = await load(links.sealed);
   address.hash = links.sealed;
   const { room, secret = '' } = before.enter('board');
   markLoggedOut({ room, secret });
-  meanwhile(before.window);
+  inTab();
   const confirm = vi.fn(() => answer);
   vi.stubGlobal('confirm', confirm);
   const { enter } = await load(links.sealed, { type });
@@ -353,24 +353,12 @@ async function loadAfterLogout(type: string, answer: boolean, meanwhile: (page: 
   return { isOpened: enter('board').secret === secret, questions: confirm.mock.calls.length };
 }
 
-test('[INV-8] in a new tab, an invitation counts through a login page that reloads', async () => {
-  expect(await loadAfterLogout('reload', false, () => inTab())).toEqual({ isOpened: true, questions: 0 });
-});
-
-test.each([true, false])('[INV-8] in a tab that has had a room, the user is asked, and says %s', async (answer) => {
-  expect(await loadAfterLogout('reload', answer, () => undefined)).toEqual({ isOpened: answer, questions: 1 });
-});
-
-test('[INV-8] a logout that clears sessionStorage makes no new tab', async () => {
-  const clearAndLeave = (page: EventTarget): void => {
-    inTab();
-    page.dispatchEvent(new Event('pagehide'));
-  };
-  expect(await loadAfterLogout('reload', false, clearAndLeave)).toEqual({ isOpened: false, questions: 1 });
+test.each([true, false])('[INV-8] after a reload the user is asked, and says %s', async (answer) => {
+  expect(await loadAfterLogout('reload', answer)).toEqual({ isOpened: answer, questions: 1 });
 });
 
 test('[INV-7] Back opens no room and asks nothing, even in a tab without its storage', async () => {
-  expect(await loadAfterLogout('back_forward', true, () => inTab())).toEqual({ isOpened: false, questions: 0 });
+  expect(await loadAfterLogout('back_forward', true)).toEqual({ isOpened: false, questions: 0 });
 });
 
 test('[INV-6] a damaged invitation that a router has removed is refused until the page removes it', async () => {

@@ -26,7 +26,7 @@ import { type LoadedAddress, navigationEntry, takeLoaded } from './loaded-invita
 import { isLoggedOut, ofPageInvitation, removeMark } from './logged-out.ts';
 import { returnFromLogin } from './login.ts';
 import { ownPartOf } from './pasted-invitation.ts';
-import { noteRoomOfTab, userWantsRoom } from './reloaded.ts';
+import { userWantsRoom } from './reloaded.ts';
 
 /** The options of `pageInvitation`. */
 export interface PageInvitationOptions extends InvitationOptions {
@@ -102,7 +102,6 @@ export function pageInvitation(
     replaceAddress({ hash: secretInAddress ? link : short });
   };
   enter(found);
-  noteRoomOfTab();
   if (routed && removed === undefined) reportSkipped(routed);
   // Only a reload or the Back button leaves a barred invitation in the address from the page's start.
   if (isBarred && (hash !== loaded?.reportedHash || hash !== loaded.hash)) reportBarred();
