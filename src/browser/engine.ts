@@ -1,2 +1,2 @@
-/** Whether this is Firefox's engine, the only one with `InternalError`. Unlike the user agent, no extension changes that, and workers have it too. */
-export const isFirefox = (): boolean => 'InternalError' in globalThis;
+/** Whether this is Firefox's engine, the only one whose errors have a `fileName`. Extensions change the user agent, and pages define globals such as `InternalError`. */
+export const isFirefox = (): boolean => 'fileName' in new Error();

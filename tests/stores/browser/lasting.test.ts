@@ -1,6 +1,6 @@
 /** A page's store reports whether the browser keeps its storage, and what follows when it is deleted ([STO-5], [STO-6]). */
 import 'fake-indexeddb/auto';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Store } from '../../../src/api/api.ts';
 import { json } from '../../../src/api/codec.ts';
 import { ClosedError } from '../../../src/api/errors.ts';
@@ -66,8 +66,11 @@ test.for([
   '[STO-47] the first unsynced write asks to keep the data only if that shows no prompt: %s',
   async ([room, state, times]) => {
     const persist = vi.spyOn(bucket, 'persist');
+    // A page may have such a global in any browser.
+    vi.stubGlobal('InternalError', Error);
     if (state) {
-      vi.stubGlobal('InternalError', Error);
+      Object.defineProperty(Error.prototype, 'fileName', { value: '', writable: true, configurable: true });
+      onTestFinished(() => void Reflect.deleteProperty(Error.prototype, 'fileName'));
       Object.assign(navigator, { permissions: { query: async () => ({ state }) } });
     }
     const store = await open(room);
