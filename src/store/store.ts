@@ -53,7 +53,7 @@ import { eventsOf } from './monitoring/trace-events.ts';
 import { expectReply, replicaStateOf } from './requests/answers.ts';
 import { awaitable } from './requests/batch.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './requests/bulk-requests.ts';
-import { asRestore, type CopyOptions, leastOf, ofWriters, writesOf } from './requests/copies.ts';
+import { asRestore, type CopyOptions, leastOf, ofWriters, onUnreadable, writesOf } from './requests/copies.ts';
 import { type KeysRequest, keysOf } from './requests/keys.ts';
 import { configureRing, removeMember, revokeSecret, rotateSecret } from './ring-changes.ts';
 import type { StoreSettings } from './settings.ts';
@@ -192,7 +192,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   async getCopy(key: string, options: CopyOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
     const { r, signal } = this.#checkOptions('getCopy', options);
-    return this.#parts.requests.get(key, { r, signal, writers: options[ofWriters], isCopy: true, ...ofBatchJob }, raw);
+    const { requests, edge } = this.#parts;
+    const copy = await requests.get(key, { r, signal, writers: options[ofWriters], isCopy: true, ...ofBatchJob }, raw);
+    if (edge.hasUnreadable(key)) options[onUnreadable]?.();
+    return copy;
   }
 
   async putCopy(key: string, copy: KeyCopy, options: CopyOptions & { w?: number } = {}): Promise<Receipt> {

@@ -1,6 +1,6 @@
 /**
  * A room as a file ([FILE-1]): a function beside the store, so that a page that does not use it does not load it.
- * The invariant: each key has a line of its own, in order. The lines for the missing chunks of files come last.
+ * The invariant: each key has a line of its own, in order. The lines for unreadable siblings and for the missing chunks of files come last.
  */
 
 import type { NodeId, Store } from '../../api/api.ts';
@@ -10,6 +10,7 @@ import { withRoomKeys } from '../../api/room-keys.ts';
 import { isChunk } from '../../core/file-keys.ts';
 import { latestName, nameKey } from '../../room/names/stored-name.ts';
 import { attachmentsOf } from '../../store/internals.ts';
+import { type CopyOptions, onUnreadable } from '../../store/requests/copies.ts';
 import { type ExportedLine, withParts } from './document-parts.ts';
 import { ExportedFiles } from './exported-files.ts';
 import { lineOf, textOf, withMembers } from './record.ts';
@@ -47,6 +48,9 @@ export interface DetailedExport {
 const atOnce = 128;
 const bytesAtOnce = 16_777_216;
 
+const ofOtherInvitation =
+  "it has a further value that was written with another invitation: export with a member's newest one";
+
 /**
  * Exports all keys of a room, deleted ones as well, as lines of JSON that people can read and edit. The loop throws a ClosedError or the
  * signal's reason.
@@ -69,6 +73,8 @@ export function exportInDetail<T>(
   /** The number of lines whose key has had a line already. */
   let repeated = 0;
   let failedKeys = 0;
+  /** The keys whose lines lack a sibling ([SEAL-9]). */
+  let partlyRead: string[] = [];
   let missingFiles: string[] = [];
   let copiedFiles = 0;
   const lacksKeys = (): boolean => failedKeys > 0 || exported.coverage < 1;
@@ -77,7 +83,8 @@ export function exportInDetail<T>(
 
   async function lineFor(key: string, files: ExportedFiles): Promise<ExportedLine | undefined> {
     try {
-      const copy = await store.getCopy(key, signal && { signal });
+      const options: CopyOptions = { ...(signal && { signal }), [onUnreadable]: () => void partlyRead.push(key) };
+      const copy = await store.getCopy(key, options);
       if (copy.found !== 'never') files.read(key, copy.values);
       longest = Math.max(longest / 2, ...copy.values.map(({ length }) => length));
       if (copy.found !== 'never') return { key, text: lineOf(key, copy), isDeleted: copy.values.length === 0 };
@@ -142,7 +149,7 @@ export function exportInDetail<T>(
   }
 
   async function* lines(): AsyncGenerator<ExportedLine, undefined> {
-    [repeated, failedKeys, missingFiles, copiedFiles] = [0, 0, [], 0];
+    [repeated, failedKeys, partlyRead, missingFiles, copiedFiles] = [0, 0, [], [], 0];
     const files = new ExportedFiles();
     // In an import, the line of a deleted chunk would win against the spare one. So it comes only if nothing replaces it.
     const holes = new Map<string, ExportedLine>();
@@ -150,6 +157,8 @@ export function exportInDetail<T>(
       if (files.isHole(line.key)) holes.set(line.key, line);
       else yield line;
     }
+    failedKeys += partlyRead.length;
+    for (const key of partlyRead.sort()) yield { key, text: textOf({ key, error: ofOtherInvitation }) };
     yield* linesForPartialFiles(files, holes);
   }
 

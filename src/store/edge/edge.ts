@@ -92,6 +92,11 @@ export class Edge implements Pick<Driver, 'watch' | 'watchPrefix' | 'requestToge
     return openedPrefix(this.#driver, this.#names, this.#unreadable, watch, replied, reader);
   }
 
+  /** Whether the key has a version that this store has met and could not read. */
+  hasUnreadable(key: string): boolean {
+    return this.#unreadable?.has(key) === true;
+  }
+
   /** The core quotes a key by its stored name. */
   plainAlarm(alarm: Alarm): Alarm {
     if (!this.#names.hides('')) return alarm;

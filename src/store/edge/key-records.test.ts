@@ -10,6 +10,7 @@ import {
   exportRoom,
   openCollection,
   openPresence,
+  openSync,
   revokeInvitation,
   type Store,
 } from '../../index.ts';
@@ -82,13 +83,14 @@ describe.each([
     expect([list.onError.mock.calls, unreadableIn(ben)]).toEqual([[], undefined]);
   });
 
-  test('[SEAL-8] shows its records of keys in no listing, watch or export', async () => {
+  test('[SEAL-8] shows its records of keys in no listing, watch, export or set of unsynced keys', async () => {
     const { ada, disk } = await revokedRoom(first, 2);
     expect(recordsOn(disk)).toHaveLength(1);
     expect(await all(ada.keys({ prefix: 'tabring.room/' }))).toEqual([]);
     const watch = ada.watchPrefix('tabring.room/', { hold: true })[Symbol.asyncIterator]();
     expect((await within(watch.next())).value.changes.size).toBe(0);
     expect(await all(exportRoom(ada))).toHaveLength(6);
+    expect([...openSync(ada).keys()].sort()).toEqual(['0', '1', '2', 'todo/0', 'todo/1', 'todo/2']);
   });
 
   test('[SEAL-8] merges the offline edit of a device that has missed several revocations', async () => {
@@ -117,6 +119,16 @@ describe.each([
     expect(unreadableIn(member)).toContain('cannot read 1 of');
     await expect(within(member.get('3'))).rejects.toThrow(/written with another invitation/);
     expect(unreadableIn(member)).toContain('cannot read 2 of');
+  });
+
+  test('[SEAL-9] exports the readable values of a key, and says that it has others', async () => {
+    const { hub, newest } = await revokedRoom(first, 1);
+    const member = await device(hub, recovered(first, newest));
+    await within(member.put('1', ['mine']));
+    const exported = exportRoom(member, { prefix: '1' });
+    const [readable, rest] = await all(exported);
+    expect([readable, exported.failed]).toEqual([expect.stringContaining('mine'), 1]);
+    expect(JSON.parse(rest ?? '')).toEqual({ key: '1', error: expect.stringMatching(/invitation/), incomplete: true });
   });
 
   test('[SEAL-9] lets no write of a recovered invitation replace a value that it cannot read', async () => {

@@ -107,6 +107,11 @@ export class Unreadable {
     return live.filter(({ dot }) => versionAt(unread, dot) === undefined);
   }
 
+  /** Whether the store has met an unreadable version of the key. */
+  has(key: string): boolean {
+    return this.#byKey.has(key);
+  }
+
   /** The context without the key's unreadable versions. */
   spare(key: string, context: KeyContext): KeyContext {
     const unread = this.#byKey.get(key);

@@ -12,15 +12,18 @@ import { copyOf } from '../validation.ts';
 import { seenIn } from './answers.ts';
 
 /**
- * The options of `getCopy` and `putCopy` for imports. They are not public. The symbols are registered, since the inspector imports with its
+ * The options of `getCopy` and `putCopy` for imports and exports. They are not public. The symbols are registered, since the inspector imports with its
  * own copy of the package.
  */
 export const ofWriters: unique symbol = Symbol.for('tabring.of-writers');
+export const onUnreadable: unique symbol = Symbol.for('tabring.on-unreadable');
 export const asRestore: unique symbol = Symbol.for('tabring.as-restore');
 
 export interface CopyOptions extends RequestOptions {
   /** The context also covers the writes of these writers that were deleted or replaced long ago ([REAP-14]). */
   readonly [ofWriters]?: readonly Actor[];
+  /** Called if the copy lacks a sibling, for want of its data key ([SEAL-9]). */
+  readonly [onUnreadable]?: () => void;
   /** The copy counts even if its writes were deleted long ago ([REAP-5]). */
   readonly [asRestore]?: boolean;
 }

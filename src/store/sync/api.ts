@@ -100,7 +100,7 @@ export interface Sync {
   whenSynced(options?: { signal?: AbortSignal | undefined }): Promise<void>;
   /** Ends `lost`, once the user has seen it. The damaged bytes stay on the disk. Rejects with a ClosedError. */
   dismissLoss(): Promise<void>;
-  /** The unsynced keys, deleted ones too. The set does not change. */
+  /** The unsynced keys, deleted ones too. The set does not change. A sealed room's records of data keys count only in `unsynced`. */
   keys(): ReadonlySet<string>;
   /** The other devices that are members of the ring or within reach. */
   devices(): SyncDevice[];

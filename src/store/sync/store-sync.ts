@@ -8,6 +8,7 @@ import { isSignal } from '../../async/on-abort.ts';
 import { Subscribers } from '../../async/subscribers.ts';
 import { keeperZone } from '../../core/dynamo/ring/kept.ts';
 import type { SyncView } from '../../core/view.ts';
+import { keyRecords } from '../../room/sealed/names.ts';
 import type { Sync, SyncDevice, SyncState } from './api.ts';
 import type { UnsyncedKeys } from './unsynced-keys.ts';
 
@@ -73,7 +74,7 @@ export class StoreSync {
       await this.#host.dismissLoss();
       this.changed();
     },
-    keys: () => (this.#keys ??= new Set(this.#host.keys.keys())),
+    keys: () => (this.#keys ??= new Set([...this.#host.keys.keys()].filter((key) => !key.startsWith(keyRecords)))),
     devices: () => devicesOf(this.#host.view()),
   };
 
