@@ -7,6 +7,7 @@ import { storageErrorOf } from '../../store/shutdown.ts';
 import { parseJson } from '../../wire/validation/parse.ts';
 import * as v from '../../wire/validation/valibot.ts';
 import type { SqliteStorage } from '../sqlite/sqlite-storage.ts';
+import type { SealedNotes } from './sealed-notes.ts';
 
 const recordSchema = v.object({
   earlier: v.exactOptional(v.array(v.string())),
@@ -15,7 +16,6 @@ const recordSchema = v.object({
   isOwn: v.exactOptional(v.boolean()),
   intended: v.exactOptional(v.string()),
   intendedAt: v.exactOptional(v.number()),
-  dataKeys: v.exactOptional(v.array(v.string())),
 });
 
 /** In ms. Each note waits for the disk, so an open link renews that of the last contact only at this interval. */
@@ -30,16 +30,27 @@ const recordIn = (storage: SqliteStorage, key = storage.note('lineage') ?? ''): 
 /** `moved` stores a new secret as the present one. */
 export function secretsIn(
   storage: SqliteStorage,
+  sealed: SealedNotes,
   named: Named,
   moved: (secret: string) => void,
 ): { record: SecretRecord; disk: SecretDisk } {
-  const tryToNote = (name: string, value: string): void => {
+  const attempt = (write: () => void): void => {
     try {
-      if (storage.isOpen) storage.setNote(name, value);
+      if (storage.isOpen) write();
     } catch {
       // The node has an alarm for its disk.
     }
   };
+  const tryToNote = (name: string, value: string): void => attempt(() => storage.setNote(name, value));
+  const load = (key: string): SecretRecord => {
+    const { intended, ...rest } = recordIn(storage, key);
+    return { ...rest, ...(intended && { intended: sealed.whole(intended) }), dataKeys: sealed.dataKeys };
+  };
+  const save = (key: string, { dataKeys = [], intended, ...rest }: SecretRecord): void => {
+    sealed.addKeys(dataKeys);
+    storage.setNote(recordName(key), JSON.stringify({ ...rest, intended: intended && sealed.hide(intended) }));
+  };
+  attempt(() => sealed.shutOutEarlier());
   const keyOf = (secret: string): string => lineageKeyOf({ ...named, secret });
   const opened = keyOf(named.secret);
   if (storage.note('lineage') !== opened) tryToNote('lineage', opened);
@@ -48,8 +59,8 @@ export function secretsIn(
     async change(secret, change) {
       try {
         if (!storage.isOpen) throw new Error('the store is closed');
-        const record = change(recordIn(storage, keyOf(secret)));
-        storage.setNote(recordName(keyOf(secret)), JSON.stringify(record));
+        const record = change(load(keyOf(secret)));
+        save(keyOf(secret), record);
         return record;
       } catch (error) {
         throw storageErrorOf(error);
@@ -58,7 +69,7 @@ export function secretsIn(
     async moved(secret, record) {
       // The next opening finds the intended secret.
       if (!storage.isOpen && record.isOwn) return;
-      tryToNote(recordName(keyOf(secret)), JSON.stringify(record));
+      attempt(() => save(keyOf(secret), record));
       tryToNote('lineage', keyOf(secret));
       moved(secret);
     },
@@ -80,7 +91,7 @@ export function secretsIn(
       };
     },
   };
-  return { record: recordIn(storage, opened), disk };
+  return { record: load(opened), disk };
 }
 
 /** Whether the room of the file has had the secret with this lineage key. */

@@ -14,6 +14,7 @@ import { SqliteStorage } from '../sqlite/sqlite-storage.ts';
 import { isDoubtful, secretsIn } from './file-secrets.ts';
 import { addAlias, findFile, nameFor } from './kept-files.ts';
 import { findPredecessors, isOfSameRoom, type Predecessor } from './predecessors.ts';
+import { SealedNotes } from './sealed-notes.ts';
 
 export interface KeepOptions<T = Uint8Array>
   extends Omit<OpenNodeOptions<T>, 'storage' | 'token' | 'secret' | 'secrets'> {
@@ -59,13 +60,17 @@ export async function keepRoom<T = Uint8Array>(
   const { app = '' } = options;
   const file = fileOf(link, { folder, app });
   const storage = new SqliteStorage(file, openSqlite);
-  let secret = newestSecret(invitation.secret, storage.note('secret'));
+  const { room } = invitation;
+  const ofLink = { app, room, secret: invitation.secret ?? '' };
+  const sealed = new SealedNotes(storage, ofLink);
+  const noted = storage.note('secret');
+  let secret = newestSecret(invitation.secret, noted && sealed.whole(noted));
   let isSaved = true;
 
   function onSecret(successor: string): void {
     secret = successor;
     try {
-      storage.setNote('secret', noteOf(successor));
+      storage.setNote('secret', sealed.hide(noteOf(successor)));
       addAlias(nameFor({ ...invitation, secret: successor }, app), file);
       isSaved = true;
     } catch {
@@ -92,10 +97,9 @@ export async function keepRoom<T = Uint8Array>(
   }
 
   const predecessors = secret === undefined ? [] : findPredecessors(file, filesInUse);
-  const { room } = invitation;
   const store = await open(
     storage,
-    secret === undefined ? {} : { secrets: secretsIn(storage, { app, room, secret }, onSecret) },
+    secret === undefined ? {} : { secrets: secretsIn(storage, sealed, { app, room, secret }, onSecret) },
   );
   if (secret !== undefined && secret !== invitation.secret) callListener(options.onSecret, secret);
   return {
@@ -109,13 +113,16 @@ export async function keepRoom<T = Uint8Array>(
     async takeOver(predecessor) {
       const own = new SqliteStorage(predecessor.file, openSqlite);
       const isSetAside = isDoubtful(own, storage);
+      const { dataKeys } = new SealedNotes(own, ofLink, ['', ...sealed.dataKeys]);
       await own.close();
       if (isSetAside) {
         console.warn(`tabring: ${predecessor.file} ${setAside}.`);
         return false;
       }
+      // The room may lack these keys. The next opening stores them there.
+      sealed.addKeys(dataKeys);
       // An earlier link that leads here must find the present secret.
-      if (secret !== undefined) storage.setNote('secret', noteOf(secret));
+      if (secret !== undefined) storage.setNote('secret', sealed.hide(noteOf(secret)));
       addAlias(basename(predecessor.file), file);
       const quietly = { signal: store.closed, onWaiting: () => undefined };
       await using earlier = await open(own, quietly);

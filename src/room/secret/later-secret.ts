@@ -38,6 +38,9 @@ export function noteOf(secret: string): string {
   return admissionOf(secret) + (dataKey ? `${isRecovered ? '?' : '+'}${dataKey}` : '');
 }
 
+/** The note without its data key. */
+export const admissionIn = (note: string): string => (note.startsWith('keeper.') ? note.replace(/[+?].*/, '') : note);
+
 /** The secret that has this note. Undefined if `secret` is of another room. */
 export function withNote(secret: string, note: string): string | undefined {
   const [admission = '', sign, dataKey] = note.split(/([+?])/);
