@@ -288,6 +288,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const isNeedless = (): boolean =>
       model.items.has(id) || !model.isUnknown(id) || this.#markers.outdated !== undefined;
     if (isNeedless()) {
+      model.markSeeded(id);
       if (!model.hasEdits(id)) void this.#markers.markIfDeleted(id);
       return this.#pending.succeed(call, undefined);
     }

@@ -9,6 +9,7 @@ import {
   type Item,
   idOf,
   isAddition,
+  isSameStart,
   isUsers,
   type Start,
   setEntries,
@@ -31,6 +32,7 @@ import {
 import {
   type Author,
   addElement,
+  copyDefault,
   incrementField,
   noteRemoval,
   removeElement,
@@ -140,6 +142,7 @@ function editFields(id: string, item: Item, edit: Exclude<Edit, { kind: 'seed' |
   if (edit.kind === 'increment') {
     const shown = shownIn(fieldIn(item, edit.field));
     numberIn(id, edit.field, shown);
+    copyDefault(item, edit.field, author);
     incrementField(item, edit.field, shown as number | undefined, edit.by, author);
   } else if (edit.kind === 'add' || edit.kind === 'remove') editElement(id, item, edit, author);
   else for (const [name, value] of changesOf(edit)) assign(item, name, value, edit, author);
@@ -149,9 +152,11 @@ function editElement(id: string, item: Item, edit: ElementEdit, author: Author):
   const { field: name, value } = edit;
   const field = fieldIn(item, name);
   // A loop of these edits need not read the array each time.
-  const written = writesOf(field)[0]?.value;
+  const writes = writesOf(field);
+  const written = writes[0]?.value;
   if (!Array.isArray(written) && !(written === undefined && field.entries.some(isAddition)))
     arrayIn(id, name, shownIn(field));
+  copyDefault(item, name, author, writes);
   if (edit.kind === 'remove') return removeElement(item, name, value, author);
   const array = edit.at === undefined ? [] : arrayIn(id, name, shownIn(seenField(item, name, author)));
   if ((edit.at ?? 0) < array.length) {
@@ -172,15 +177,26 @@ function editElement(id: string, item: Item, edit: ElementEdit, author: Author):
   addElement(item, name, 'add', value, author);
 }
 
+/** Whether these earlier siblings had the value from the item's seed or `initial`. An undo does not make it a user's choice ([COLL-47]). */
+function wasDefault(item: Item, name: string, value: unknown, siblings: readonly string[]): boolean {
+  const earlier = item.start?.kind === 'default' ? readItem(siblings) : undefined;
+  if (earlier === undefined || !isSameStart(earlier.start, item.start)) return false;
+  const field = fieldIn(earlier, name);
+  return field.entries.every(({ kind }) => kind === 'default') && isSameJson(shownIn(field), value);
+}
+
 /** The conflicts that the application has not read stay, unless the field is removed ([COLL-6]). */
 function assign(item: Item, name: string, value: unknown, edit: Edit & FieldsEdit, author: Author): void {
   const retracted = fieldOf(edit.retracts ?? {}, name);
   if (retracted !== undefined && retractElement(item, name, retracted, author)) return;
   const [field, seen] = [fieldIn(item, name), seenField(item, name, author)];
   const [present = [], shown] = [shownIn(field), shownIn(seen)];
-  if (Array.isArray(value) && Array.isArray(present) && appends(edit, name))
+  if (Array.isArray(value) && Array.isArray(present) && appends(edit, name)) {
+    copyDefault(item, name, author);
     return addElement(item, name, 'append', value.at(-1), author);
-  if (edit.undoes) return undoField(item, name, value, author);
+  }
+  if (edit.undoes)
+    return undoField(item, name, wasDefault(item, name, value, edit.undoes) ? 'default' : 'yielding', value, author);
   if (value === undefined) return writeField(item, name, 'yielding', undefined, author);
   const losers = losersOf(seen);
   const read = Object(fieldOf(edit.read ?? {}, name) ?? []) as unknown[];

@@ -99,14 +99,22 @@ export function writeUnder(item: Item, name: string, kind: WriteKind, value: unk
   keepLosers(item, name, rivals, author);
 }
 
+/** Call it before a change. A default vanishes if its start loses, and the change then needs a copy to begin from ([COLL-47]). */
+export function copyDefault(item: Item, name: string, { stamp }: Author, writes = writesOf(fieldIn(item, name))): void {
+  const [write] = writes;
+  if (write?.kind !== 'default' || writes.some(({ kind }) => kind === 'supplied')) return;
+  if (write.counted === 0 && [0, []].some((nothing) => isSameJson(write.value, nothing))) return;
+  item.fields.set(name, [...fieldIn(item, name).entries, { ...write, kind: 'supplied', stamp }]);
+}
+
 /** If another tab has written the field since the edit, the undo leaves that value and its changes. */
-export function undoField(item: Item, name: string, value: unknown, author: Author): void {
+export function undoField(item: Item, name: string, kind: WriteKind, value: unknown, author: Author): void {
   const isContested = writesOf(fieldIn(item, name)).some((write) => isUsers(write) && !author.saw(write));
   if (isContested) replace(item, name, author, isWrite);
   noteRemoval(item, author);
   if (isContested && isSameJson(shownIn(fieldIn(item, name)), value)) return;
   const saw = (entry: Entry): boolean => author.saw(entry) && !(isContested && isChange(entry));
-  writeField(item, name, 'yielding', value, { ...author, saw });
+  writeField(item, name, kind, value, { ...author, saw });
 }
 
 /** `shown`: the field's number; undefined if the field is missing. */

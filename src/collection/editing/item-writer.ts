@@ -33,6 +33,8 @@ export const isCurrent = ({ saw }: Edit, siblings: readonly string[]): boolean =
 const noEntries: ReadonlyMap<string, string> = new Map();
 
 export class ItemWriter {
+  /** Whether this opening has seeded the id ([COLL-14]). */
+  isSeeded = false;
   readonly #id: string;
   readonly #editor: string;
   readonly #migrate: Migrate | undefined;
@@ -57,7 +59,7 @@ export class ItemWriter {
   copy(): ItemWriter {
     const copy = new ItemWriter(this.#id, this.#editor, this.#migrate);
     [copy.#renamings, copy.#last, copy.#deleted] = [this.#renamings, this.#last, this.#deleted];
-    copy.#deletedEntries = this.#deletedEntries;
+    [copy.#deletedEntries, copy.isSeeded] = [this.#deletedEntries, this.isSeeded];
     return copy;
   }
 
@@ -126,7 +128,7 @@ export class ItemWriter {
     const lastStamp = { ...stamp, time: Math.max(stamp.time, timeAfter(item)) };
     const made = (entry: Entry): boolean => this.#isOwn(entry.stamp);
     const author: Author = { stamp, lastStamp, made, saw: () => true };
-    item.isSeeded ||= siblings.includes(tombstone);
+    item.isSeeded ||= siblings.includes(tombstone) || (this.isSeeded && found !== undefined);
     if (!item.seen.has(stamp.editor))
       forgetOldEditors(item, () => [...item.fields.values()].flat().map((entry) => entry.stamp));
     noteSeen(item, stamp);

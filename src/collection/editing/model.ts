@@ -166,6 +166,12 @@ export class CollectionModel<Ticket> {
     this.preview(id, { kind: 'seed', fields });
     this.#seeds.set(id, this.#editingOf(id).writer.seedText(fields, now));
     this.#show(id);
+    this.markSeeded(id);
+  }
+
+  /** After a seed, the item's delete leaves a tombstone, however the item was created ([COLL-14]). */
+  markSeeded(id: string): void {
+    if (this.#items.has(id)) this.#editingOf(id).writer.isSeeded = true;
   }
 
   hideSeed(id: string): void {

@@ -5,7 +5,8 @@ import { canonicalOf, frozen, isIdenticalJson } from '../json.ts';
 /** It has 64 bits: with 32, a removal from a long array would now and then take a second element. */
 export function elementChecksum(element: unknown): string {
   const text = canonicalOf(element);
-  return `${checksumOf(text).toString(36)}-${checksumOf(`#${text}`).toString(36)}`;
+  // A joined text is flat, so it compares faster than a concatenated one.
+  return [checksumOf(text).toString(36), checksumOf(`#${text}`).toString(36)].join('-');
 }
 
 const known = new WeakMap<readonly unknown[], readonly string[]>();

@@ -10,6 +10,7 @@
  * So the elements of one put take no room of their own, and those that one editor adds one by one take a few bytes each.
  */
 import * as v from '../../wire/validation/valibot.ts';
+import { isIdenticalJson } from '../json.ts';
 import { checksumsOf, elementChecksum } from './arrays.ts';
 import { additionsOf, type Field, withoutRemoved, writesOf } from './field.ts';
 import { type Addition, type Entry, type Write, writeKinds } from './item.ts';
@@ -41,9 +42,10 @@ const following = ({ kind, stamp, place }: Addition, pause: number) => ({
 
 /** A written array is stored without the elements that removals hide. */
 export function storedEntries(field: Field, top: unknown): unknown[] {
-  const writes = writesOf(field).map(({ kind, stamp, counted, countedBy, value }, at) => {
+  const writes = writesOf(field).map(({ kind, stamp, counted, countedBy, value }, at, [first]) => {
     const kept = Array.isArray(value) ? withoutRemoved(field, value) : value;
-    const ofTop = at === 0 && (Array.isArray(kept) ? kept.length : value === top && 0);
+    const isFirst = at === 0 || (kind === 'supplied' && isIdenticalJson(value, first?.value));
+    const ofTop = isFirst && (Array.isArray(kept) ? kept.length : value === top && 0);
     const stored = value === undefined ? [] : ofTop === false ? [kept] : ofTop;
     return [kind, stampText(stamp), counted, stored, ...(countedBy ? [countedBy] : [])] as const;
   });

@@ -14,7 +14,7 @@ import { compareStamps, type Stamp, stampText } from './stamp.ts';
  *
  *   edit       a set or a patch                  creation   a set of a missing item
  *   yielding   an unset or an undo               default    a seed, `initial` or a schema's default; it belongs to the item's start
- *   implied    stored for another edit's sake    supplied   a copy of what `migrate` gives, for readers without that `migrate`
+ *   implied    stored for another edit's sake    supplied   a copy of a default or of what `migrate` gives, under changes
  */
 export const writeKinds = ['edit', 'yielding', 'implied', 'creation', 'default', 'supplied'] as const;
 export type WriteKind = (typeof writeKinds)[number];

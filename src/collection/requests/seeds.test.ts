@@ -205,3 +205,48 @@ test('[COLL-14] a seed is stored if its read reaches no other device', async () 
   expect(await within(todos.seed('1', tea))).toMatchObject({ quorum: 'under' });
   expect((await within(openCollection(a, 'todo/'))).get('1')).toEqual(tea);
 });
+
+test.each([
+  ['an increment', increment('size'), { size: 15 }],
+  ['an add', add('work'), { tags: ['inbox', 'sent', 'work'] }],
+  ['an append', patch({ tags: ['inbox', 'sent', 'work'] }), { tags: ['inbox', 'sent', 'work'] }],
+  ['a removal', remove('sent'), { tags: ['inbox'] }],
+])('[COLL-47] %s keeps the default that it began from, if the first start lacks the field', (_, edit, changed) => {
+  const [host, guest] = [new Tab(1), new Tab(2)];
+  guest.now += 1000;
+  host.edit(seed({ theme: 'light' }));
+  guest.edit(seed({ theme: 'dark', size: 14, tags: ['inbox', 'sent'] }));
+  // The host drops the guest's defaults before the change arrives.
+  host.hear(guest).edit(patch({ theme: 'blue' }));
+  meet(host, guest.edit(edit));
+  expect([host.item, host.conflicts]).toEqual([{ theme: 'blue', ...changed }, {}]);
+});
+
+test('[COLL-9] a changed default stores its elements once', () => {
+  const { texts } = new Tab(1).edit(seed({ tags: ['inbox'] })).edit(add('work'));
+  expect(texts.join().match(/inbox/g)).toHaveLength(1);
+});
+
+test.each([set, seed])('[COLL-16] [COLL-47] an undo back to a seed leaves the values of the first start', (start) => {
+  const [host, guest] = [new Tab(1).edit(start({ title: 'tea', note: 'hot' })), new Tab(2)];
+  guest.now += 1000;
+  guest.edit(seed({ title: 'untitled' })).edit(patch({ title: 'oops', note: 'oops' }));
+  guest.undo();
+  expect(guest.item).toEqual({ title: 'untitled' });
+  meet(host, guest);
+  expect([host.item, host.conflicts]).toEqual([{ title: 'tea', note: 'hot' }, {}]);
+});
+
+test.each(['has', 'lacks'])(
+  '[COLL-14] a delete after a seed leaves a tombstone, if the tab %s a set item',
+  async (how) => {
+    const { store, other, line } = await slowPair(0, 0, { join: 'visit' });
+    await within((await todosOf(other)).set('1', tea));
+    line.ms = 200;
+    const todos = await openLiveCollection(store, 'todo/', {});
+    if (how === 'has') await until(() => todos.get('1') !== undefined);
+    await within(todos.seed('1', { ...tea }));
+    await within(todos.delete('1'));
+    expect(JSON.stringify((await within(store.get('todo/1'))).values)).toBe(`[${tombstone}]`);
+  },
+);
