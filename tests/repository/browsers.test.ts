@@ -60,6 +60,8 @@ const notMissed = {
   reportError: 'the console is told',
   'Navigator.permissions': 'such a browser has no Local Network Access either',
   'Permissions.query': 'as above',
+  'PermissionStatus.state': 'only Firefox is asked, and without an answer the store does not ask to persist',
+  'StorageManager.estimate': 'a conversion tries whether the disk takes so many bytes',
   BroadcastChannel: 'tabs meet through the signaling server alone',
   'BroadcastChannel.close': 'as above',
   'BroadcastChannel.postMessage': 'as above',

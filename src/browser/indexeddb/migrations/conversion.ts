@@ -36,7 +36,7 @@ export async function convert(log: Log): Promise<void> {
  */
 async function demandSpace(database: IDBDatabase, bytes: number): Promise<void> {
   // A page that came by plain http gets no estimate.
-  const { quota = bytes, usage = 0 } = (await globalThis.navigator?.storage?.estimate().catch(() => undefined)) ?? {};
+  const { quota = bytes, usage = 0 } = (await globalThis.navigator?.storage?.estimate?.().catch(() => undefined)) ?? {};
   if (quota - usage < bytes) throw new DOMException('too little space is left', 'QuotaExceededError');
   const filler = noise();
   await writeAtOnce(database, [earlierEntries], false, (transaction) => {
