@@ -19,7 +19,7 @@ import type { StepPort } from './monitoring/step-port.ts';
 import type { Sync } from './sync/api.ts';
 
 /** Two copies of the package work together only if they have the same number. Raise it when a release changes anything that is reached from here. */
-export const internalsVersion = 1;
+export const internalsVersion = 2;
 
 /** Its functions are closures, so that no Proxy such as Vue's wraps their results. */
 export interface StoreInternals {
