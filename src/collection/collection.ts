@@ -264,11 +264,16 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     return this.#edit(id, () => setOf(item, options));
   }
 
-  /** For the bindings: a set that a component has called before it could see any item. It is a creation ([COLL-47]). */
+  /** For the bindings: a set that a component has called before it could see any item. It loses no stored value ([COLL-47]). */
   setUnseen(id: string, item: Fields, options?: SetOptions<unknown>): Promise<Receipt> {
     return this.#edit(id, () => {
       const edit = setOf(item, options);
-      return edit.base || this.#driver.model.hasChanges(id) ? edit : { ...edit, creates: true };
+      const { model } = this.#driver;
+      if (edit.base) return edit;
+      if (!model.hasChanges(id)) return { ...edit, creates: true };
+      // A creation would lose against the component's own earlier edits.
+      const stored = model.reader.read(model.siblingsOf(id)).fields ?? {};
+      return { ...edit, fields: { ...model.items.get(id), ...edit.fields }, overtakes: Object.keys(stored) };
     });
   }
 

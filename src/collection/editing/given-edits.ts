@@ -35,7 +35,7 @@ export function withOptions(edit: Edit, options: unknown): Edit {
   return initial === undefined ? edit : { ...edit, initial: givenFields(`${edit.kind}, option initial`, initial) };
 }
 
-export function setOf(item: unknown, options?: unknown): Edit {
+export function setOf(item: unknown, options?: unknown): Edit & { kind: 'set' } {
   const edit = { kind: 'set', fields: givenFields('set', item) } as const;
   const base = optionIn('set', options, 'base', 'the item from which this one was made');
   if (base === undefined) return edit;

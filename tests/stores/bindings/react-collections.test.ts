@@ -268,6 +268,23 @@ test('[COLL-47] a set from before the opening replaces nothing, and its values a
   expect(first.now().items.get('a')).toEqual({ title: 'mine', owner: 'Ada' });
 });
 
+test('[COLL-47] a set that follows an edit from before the opening loses no stored value', async () => {
+  const { other: store } = await room();
+  const first = using(() => useCollection(store, 'todo/'));
+  await render(first.component, {});
+  await act(() => first.now().set('a', { title: 'mine', owner: 'Ada' }));
+  const late = using(() => {
+    const { set, patch } = useCollection(store, 'todo/', { version: 1 });
+    useEffect(() => {
+      void patch('a', { open: false });
+      void set('a', { title: 'default', open: true });
+    }, [set, patch]);
+  });
+  await render(late.component, {});
+  await until(() => expect(first.now().items.get('a')).toEqual({ title: 'default', owner: 'Ada', open: true }));
+  expect(first.now().conflicts('a')).toEqual({ title: ['mine'] });
+});
+
 test('[COLL-21] a bound text field keeps what the user types, and one undo takes it back', async () => {
   const { other: store } = await room();
   const schema = v.object({ title: v.pipe(v.string(), v.trim(), v.minLength(1)) });
