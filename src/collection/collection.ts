@@ -186,12 +186,12 @@ export class LiveCollection<T> implements Collection<T, Fields> {
           field,
           winner: fieldOf(this.#driver.model.items.get(id) ?? {}, field),
           losers: losers.map(({ value, origin }) => ({ value, isOwn: deviceOf(origin.editor) === this.#device })),
-          keep: (value) => {
-            const own = losers.filter(({ origin }) => deviceOf(origin.editor) === this.#device);
-            const read = { [field]: own.map((loser) => loser.value) };
-            return this.#edit(id, () => ({ ...inspectorPatchOf({ [field]: value }), read }), false);
-          },
         })),
+      keep: (id, choices) => {
+        const fields = Object.fromEntries(choices.map(({ field, value }) => [field, value]));
+        const read = Object.fromEntries(choices.map(({ field, drops }) => [field, drops]));
+        return this.#edit(id, () => ({ ...inspectorPatchOf(fields), read }), false);
+      },
       input: (id) => this.#driver.model.items.get(id),
       siblings: (id) => this.#driver.model.rehearse(id),
       // The person who edits sees the conflicts.

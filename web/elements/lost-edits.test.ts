@@ -1,5 +1,7 @@
+import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { tea, todosOf } from '../../src/collection/collection.fixture.ts';
+import { openCollection } from '../../src/collection/open-collection.ts';
 import { itemConflictsOf } from '../../src/store/internals.ts';
 import { heal, isolate, ring, until, within } from '../../src/store/store.fixture.ts';
 import { textOf } from './lost-edit-view.ts';
@@ -35,6 +37,27 @@ test('[APP-31] of three writers, each loser decides on her own value, outside of
 
   await within(lists[0].undo());
   expect([...lists[0].snapshot().items]).toEqual([['one', { ...tea, title: 'gin' }]]);
+});
+
+test('[APP-31] a choice writes its fields in one edit, so a schema checks them together', async () => {
+  const { opened: all, a, b } = await ring(3);
+  const schema = v.pipe(
+    v.object({ from: v.number(), to: v.number() }),
+    v.check(({ from, to }) => from <= to),
+  );
+  const mine = await within(openCollection(a, 'stay/', { schema }));
+  const theirs = await within(openCollection(b, 'stay/', { schema }));
+  await within(mine.set('one', { from: 1, to: 2 }));
+  await until(() => theirs.get('one') !== undefined);
+  isolate(all, a);
+  await within(mine.patch('one', { from: 7, to: 8 }));
+  await vi.advanceTimersByTimeAsync(10);
+  await within(theirs.patch('one', { from: 3, to: 4 }));
+  heal(all);
+  await until(() => lostOn(a).length === 1);
+
+  await within(choose(lostOn(a), 'own'));
+  expect([mine.get('one'), mine.conflicts('one')]).toEqual([{ from: 7, to: 8 }, {}]);
 });
 
 test('[APP-31] a page that cannot write offers no choice', () => {

@@ -24,7 +24,7 @@ test.each(['gin', 'rum'])('[COLL-46] an element finds a conflict, and ends it by
   expect(ofAda.all()).toMatchObject([{ ...conflict, losers: [{ value: 'gin', isOwn: true }] }]);
   expect(itemConflictsOf(b).all()).toMatchObject([{ ...conflict, losers: [{ value: 'gin', isOwn: false }] }]);
 
-  await within((ofAda.all()[0] ?? nobody()).keep(kept));
+  await within((ofAda.collections[0] ?? nobody()).keep('two', [{ field: 'title', value: kept, drops: ['gin'] }]));
   await until(() => ben.snapshot().conflicted.length === 0);
   expect([ben.get('two')?.title, ben.conflicts('two'), ofAda.all()]).toEqual([kept, {}, []]);
   changed.mockClear();

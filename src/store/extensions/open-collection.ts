@@ -18,11 +18,13 @@ export interface ItemConflict {
   readonly winner: unknown;
   /** Latest first, and at least one. `isOwn`: whether this device has written the value. */
   readonly losers: readonly { readonly value: unknown; readonly isOwn: boolean }[];
-  /**
-   * Writes the winner or a loser's value, and drops this device's losers. Those of other devices stay for their users. Rejects like an edit.
-   * It is no step of `undo`, since the application may offer to undo its own last edit.
-   */
-  keep(value: unknown): Promise<unknown>;
+}
+
+/** The value that a user keeps in a field, and the losers that she has decided on. The others stay for their users. */
+export interface FieldChoice {
+  readonly field: string;
+  readonly value: unknown;
+  readonly drops: readonly unknown[];
 }
 
 /** A collection of the page, for the store and the inspector. It reads and edits with the application's schema and `migrate`. */
@@ -41,6 +43,8 @@ export interface OpenCollection {
   /** Neither this nor `conflictsOf` counts as the application's reading, so a later edit keeps the values ([COLL-6]). */
   conflicts(id: string): Readonly<Record<string, readonly unknown[]>>;
   conflictsOf(id: string): ItemConflict[];
+  /** One edit, since a schema may accept the values only together. It is no step of `undo`, since the application may offer to undo its own last edit. */
+  keep(id: string, choices: readonly FieldChoice[]): Promise<unknown>;
   /** The item after `migrate` and before the schema, which is the form that edits have. */
   input(id: string): Fields | undefined;
   /** The value of each version, with its metadata, once the edits that show are stored. */
