@@ -61,7 +61,7 @@ test('an edit in the inspector keeps the changes of an offline device, and both 
   });
 
   await test.step('a closed device keeps its name and colour over a reload', async () => {
-    const slot = await fields.locator('.node', { hasText: 'Ben' }).getAttribute('data-slot');
+    const slot = await fields.locator('.node', { hasText: 'Ben' }).first().getAttribute('data-slot');
     await ben.page.close();
     await page.reload();
     const holders = page.getByTestId('holders');

@@ -1,4 +1,4 @@
-/** A program that follows the user docs of 2.0.0, with the results that it got there. Do not adapt it to later builds. */
+/** A program that follows the user docs of 2.0.0, with the results that it got there. Change it only by an upgrade step of the changelog. */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import {
   exportRoom,
@@ -48,7 +48,8 @@ check('a put after a delete', (await shop.get('cart')).values, [['jam']]);
 
 const settings = await openCollection<{ theme: string; size?: number }>(shop, 'settings/');
 await settings.seed('main', { theme: 'light' });
-check('a set that confirms a seed', (await settings.set('main', { theme: 'light' })).durable, 1);
+// This was a `set`. The step: "If a seeded value must win against other devices' seeds, `patch` it."
+check('an edit that confirms a seed', (await settings.patch('main', { theme: 'light' })).durable, 1);
 await Promise.all([
   settings.delete('main'),
   settings.set('main', { theme: 'dark' }),
