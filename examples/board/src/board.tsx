@@ -49,7 +49,7 @@ export function Board({ options, onOpen }: Props) {
   // With `initial`, the edit brings back a card that another device has just deleted.
   const rename = (id: string, title: string, initial: Card) =>
     drafts.save(`title/${id}`, title, () => patch(id, { title }, { initial }));
-  const rows = held.items.toSorted(([, a], [, b]) => byPosition(a, b));
+  const rows = [...held.items].sort(([, a], [, b]) => byPosition(a, b));
   const positions = rows.map(([, card]) => card.position);
   const move = (id: string, gap: number) => patch(id, { position: positionAt(positions, gap) });
   const add = (event: SubmitEvent<HTMLFormElement>) => {
