@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { lastRelease, root } from './builds.ts';
 import { compare } from './comparison.ts';
 import { differencesOf, kindOf } from './differences.ts';
-import { intended } from './intended.ts';
+import { deletedShortcuts, intended } from './intended.ts';
 import { type Aspect, neverMs, type Run } from './outcome.ts';
 import { callNames, conditionNames, drawProgram, type Program, type Sequence } from './program.ts';
 import { reportOf } from './report.ts';
@@ -110,7 +110,9 @@ test('the default programs have each call and each condition', () => {
 test('each intended difference has its line in the changelog, above the last release', () => {
   const [since = '', earlier] = readFileSync(join(root, 'CHANGELOG.md'), 'utf8').split(`\n## [${lastRelease}]`);
   expect(earlier).toBeDefined();
-  expect(intended.map(({ changelog }) => changelog).filter((line) => !since.includes(line))).toEqual([]);
+  expect(
+    [...intended, ...deletedShortcuts].map(({ changelog }) => changelog).filter((line) => !since.includes(line)),
+  ).toEqual([]);
 });
 
 test.each([

@@ -1,4 +1,6 @@
 /** The differences from the last release that are meant. Recording a release empties this list. */
+import { sep } from 'node:path';
+import type { Transform } from '../histories/bundle.ts';
 import type { Difference } from './differences.ts';
 import type { Fact } from './outcome.ts';
 
@@ -28,7 +30,34 @@ function differsOnlyIn({ sequence, before, after }: Difference, ...names: string
   return sequence?.kind === 'item' && areAgreed && [...had.keys(), ...has.keys()].every(isKept);
 }
 
+/**
+ * Shortcuts that this build has deleted. They moved the time of all later events, and an excuse for that would hide real differences.
+ * So the release plays without them.
+ */
+export const deletedShortcuts = [
+  {
+    changelog: 'A device that opens a room for the first time shows its first list one round trip later',
+    file: 'src/core/hold/first-keys.ts',
+    find: 'parts.env.options.asksForFirstKeys === true',
+    replace: 'false',
+  },
+];
+
+export const withoutDeletedShortcuts: Transform = (text, path) =>
+  deletedShortcuts
+    .filter(({ file }) => path.replaceAll(sep, '/').endsWith(file))
+    .reduce((changed, { find, replace }) => changed.replace(find, replace), text);
+
 export const intended: readonly Intended[] = [
+  {
+    // Such a prefix also covers the other keys, whose writes wait for the stalled disk.
+    changelog: 'End the prefixes of new sealed rooms with a slash',
+    covers: ({ program, after }) =>
+      program.conditions.includes('sealed') &&
+      program.incidents.some(({ name }) => name === 'own stall') &&
+      after.call === 'watchPrefix' &&
+      (after.aspect === 'time' || after.aspect === 'result'),
+  },
   {
     changelog: 'To end a conflict, call `conflicts(id)` before you patch the field',
     covers: (difference) => differsOnlyIn(difference),

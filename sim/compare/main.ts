@@ -22,7 +22,7 @@ import { cleanUpOnInterrupt } from '../histories/runner.ts';
 import { lastRelease, root, startBuild } from './builds.ts';
 import { compare } from './comparison.ts';
 import { type Difference, kindOf } from './differences.ts';
-import { intended } from './intended.ts';
+import { intended, withoutDeletedShortcuts } from './intended.ts';
 import { reportOf } from './report.ts';
 
 const { values } = parseArgs({
@@ -63,7 +63,8 @@ const folders = {
   build: checkout('build', values.build ?? root),
 };
 
-const excused = values.intended || values.release ? [] : intended;
+const showsAll = values.intended || values.release;
+const excused = showsAll ? [] : intended;
 const isWanted = (difference: Difference): boolean =>
   kindOf(difference).includes(values.kind) && !excused.some(({ covers }) => covers(difference));
 
@@ -75,7 +76,10 @@ const commandOf = (difference: Difference): string =>
   ].join(' ');
 
 cleanUpOnInterrupt();
-const [release, build] = await Promise.all([startBuild(folders.release), startBuild(folders.build)]);
+const [release, build] = await Promise.all([
+  startBuild(folders.release, showsAll ? undefined : withoutDeletedShortcuts),
+  startBuild(folders.build),
+]);
 const failedSeeds: number[] = [];
 let kinds = 0;
 try {
