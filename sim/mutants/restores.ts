@@ -28,7 +28,14 @@ export const restores: readonly Mutant[] = [
     'missed.length === 0',
     'true',
   ),
-  bug('invented', 3, 'later fields stay', '../backup/restore/items.ts', "kind: 'set'", "kind: 'patch'"),
+  bug(
+    'invented',
+    3,
+    'later fields stay',
+    '../backup/restore/items.ts',
+    '[name, fieldOf(fields, name)]',
+    '[name, fieldOf(fields, name) ?? fieldOf(before, name)]',
+  ),
   {
     name: 'restores: each restore keeps its own chunks',
     file: '../files/surplus-chunks.ts',

@@ -1,4 +1,5 @@
 /** Puts into words how a write differs from the version that it has replaced. */
+import { fieldIn, writesOf } from '../../collection/item/field.ts';
 import { isSameJson } from '../../collection/json.ts';
 import { type Content, itemOf, type Part } from '../../history/contents.ts';
 import type { Changes } from '../../history/story.ts';
@@ -25,8 +26,11 @@ function signed(sign: '+' | '-', { name, text }: Part): string {
   return /^-?\d/.test(text) ? `${sign}(${text})` : sign + text;
 }
 
-/** An increment changes a field's counter, and leaves the writes of the field as they are. */
+/** An increment changes a field's counter, and leaves the field's winning write as it is. */
 function isIncrement({ name = '', isSum }: Part, ...contents: (Content | undefined)[]): boolean {
-  const [before, after] = contents.map((content) => itemOf(content?.value)?.fields.get(name));
+  const [before, after] = contents.map((content) => {
+    const item = itemOf(content?.value);
+    return item && writesOf(fieldIn(item, name))[0]?.stamp;
+  });
   return isSum === true && before !== undefined && isSameJson(before, after);
 }
