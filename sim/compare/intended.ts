@@ -50,11 +50,10 @@ export const withoutDeletedShortcuts: Transform = (text, path) =>
 
 export const intended: readonly Intended[] = [
   {
-    // Such a prefix also covers the other keys, whose writes wait for the stalled disk.
+    // The programs' prefixes have no slash. Such a watch is live only when it has caught up with the writes of all other keys.
     changelog: 'End the prefixes of new sealed rooms with a slash',
     covers: ({ program, after }) =>
       program.conditions.includes('sealed') &&
-      program.incidents.some(({ name }) => name === 'own stall') &&
       after.call === 'watchPrefix' &&
       (after.aspect === 'time' || after.aspect === 'result'),
   },
