@@ -51,7 +51,7 @@ export const statusStyles = css`
     .status:has(.line > button) .who { display: none; }
   }
   @media (max-width: 480px) {
-    .status[data-long] { ${onlyTheDisc} }
+    .status:is([data-long], [data-noted]) { ${onlyTheDisc} }
     .line > button { inline-size: min-content; padding-block: 0; line-height: 1.1; }
   }
   /* The name shrinks before a word of the sentence breaks. */
@@ -60,6 +60,5 @@ export const statusStyles = css`
     .who .field { min-inline-size: 0; }
     .line:not(:has(> button)) { min-inline-size: auto; max-inline-size: calc(100% - 138px); }
     .said { overflow-wrap: break-word; }
-    .status[data-noted] { ${onlyTheDisc} }
   }
 `;
