@@ -30,6 +30,11 @@ function differsOnlyIn({ sequence, before, after }: Difference, ...names: string
   return sequence?.kind === 'item' && areAgreed && [...had.keys(), ...has.keys()].every(isKept);
 }
 
+const isSeedCutOff = ({ sequence, outcomes }: Difference): boolean =>
+  outcomes.after.some(
+    (fact) => fact.sequence === sequence?.id && fact.call === 'seed' && fact.value === 'the page closes first',
+  );
+
 /**
  * Shortcuts that this build has deleted. They moved the time of all later events, and an excuse for that would hide real differences.
  * So the release plays without them.
@@ -70,10 +75,29 @@ export const intended: readonly Intended[] = [
       differsOnlyIn(difference, 'count', 'tags'),
   },
   {
+    // A set of this program unsets the fields that a seed has given.
+    changelog: 'To keep a field, leave it in your `set`',
+    covers: (difference) =>
+      difference.program.conditions.includes('loading') &&
+      hasItemCall(difference, 'set', 'seed') &&
+      (hasItemCall(difference, 'unset')
+        ? differsOnlyIn(difference, 'note')
+        : hasItemCall(difference, 'seed') &&
+          hasItemCall(difference, 'set') &&
+          differsOnlyIn(difference, 'note', ...(hasItemCall(difference, 'add') ? ['tags'] : []))),
+  },
+  {
+    // The put leaves sooner, so it is acknowledged before a fault.
+    changelog: "The pause between an item's puts follows its size",
+    covers: ({ sequence, before, after }) =>
+      sequence?.kind === 'item' && sequence.calls.length > 1 && before.value === 'under' && after.value === 'met',
+  },
+  {
     changelog: 'Await a `seed` if it must be on the disk',
     covers: (difference) =>
       hasItemCall(difference, 'seed') &&
       (['result', 'quorum', 'time'].includes(difference.after.aspect) ||
+        (difference.after.aspect === 'after a reload' && isSeedCutOff(difference)) ||
         (hasItemCall(difference, 'delete') && difference.before.value === 'nothing')),
   },
   {
