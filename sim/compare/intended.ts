@@ -24,11 +24,15 @@ function differsOnlyIn({ sequence, before, after }: Difference, ...names: string
   const [had, has] = [fieldsIn(before), fieldsIn(after)];
   const areAgreed = [before, after].every(({ value }) => /^\[[^\]]+\]$/.test(`${value}`));
   const isKept = (name: string): boolean =>
-    name === 'title'
+    names.includes(name) ||
+    (name === 'title'
       ? (had.get(name) ?? []).every((title) => has.get(name)?.includes(title))
-      : names.includes(name) || `${had.get(name)}` === `${has.get(name)}`;
+      : `${had.get(name)}` === `${has.get(name)}`);
   return sequence?.kind === 'item' && areAgreed && [...had.keys(), ...has.keys()].every(isKept);
 }
+
+const typistsIn = ({ sequence }: Difference): number =>
+  new Set(sequence?.calls.flatMap(({ name, by }) => (name === 'typing' ? by : []))).size;
 
 const isSeedCutOff = ({ sequence, outcomes }: Difference): boolean =>
   outcomes.after.some(
@@ -64,7 +68,8 @@ export const intended: readonly Intended[] = [
   },
   {
     changelog: 'To end a conflict, call `conflicts(id)` before you patch the field',
-    covers: (difference) => differsOnlyIn(difference),
+    // If two users type, the last title is chance, and the conflicts that stay make each variant differ.
+    covers: (difference) => differsOnlyIn(difference, ...(typistsIn(difference) > 1 ? ['title'] : [])),
   },
   {
     // A set of this program unsets the other fields.
@@ -87,10 +92,13 @@ export const intended: readonly Intended[] = [
           differsOnlyIn(difference, 'note', ...(hasItemCall(difference, 'add') ? ['tags'] : []))),
   },
   {
-    // The put leaves sooner, so it is acknowledged before a fault.
+    // A later edit's put leaves sooner, so it may miss a fault, or meet one.
     changelog: "The pause between an item's puts follows its size",
-    covers: ({ sequence, before, after }) =>
-      sequence?.kind === 'item' && sequence.calls.length > 1 && before.value === 'under' && after.value === 'met',
+    covers: ({ program, sequence, after }) =>
+      sequence?.kind === 'item' &&
+      sequence.calls.length > 1 &&
+      program.incidents.length > 0 &&
+      after.aspect === 'quorum',
   },
   {
     changelog: 'Await a `seed` if it must be on the disk',
