@@ -1,6 +1,7 @@
 /** Finds the stores of a page, and reports on them to the fixture. Playwright sends the source of each function, so none uses an import. */
 import type { NodeId } from '../../api/api.ts';
 import type { FaultPort, FlowEvent, SiblingEvent } from '../../api/fault-port.ts';
+import { internalsVersion } from '../../store/internals.ts';
 import { followWrites, type OwnWrite } from '../timeline/own-writes.ts';
 
 /** `notes`: the entries of sessionStorage by which the tab finds the node again. */
@@ -30,9 +31,9 @@ export const binding = '__tabringReport';
 export const mostOwnWrites = 500;
 
 /** An expression for the document's one reporter. */
-export const reporterScript = `(${reporterOf})('${binding}', ${followWrites}, ${mostOwnWrites})`;
+export const reporterScript = `(${reporterOf})('${binding}', ${followWrites}, ${mostOwnWrites}, ${internalsVersion})`;
 
-function reporterOf(binding: string, follow: typeof followWrites, mostWrites: number): Reporter {
+function reporterOf(binding: string, follow: typeof followWrites, mostWrites: number, version: number): Reporter {
   const key = Symbol.for('tabring.reporter');
   const installed: Reporter | undefined = Reflect.get(globalThis, key);
   if (installed) return installed;
@@ -66,7 +67,9 @@ function reporterOf(binding: string, follow: typeof followWrites, mostWrites: nu
     let writes = 0;
     closed.addEventListener = (...listening: Parameters<AbortSignal['addEventListener']>) => {
       const store = port.store();
-      if (store && Reflect.deleteProperty(closed, 'addEventListener'))
+      const isOpen = store && Reflect.deleteProperty(closed, 'addEventListener');
+      // A test may also open the previous version of its page, whose internals differ.
+      if (isOpen && Object(store)['~internals']?.version === version)
         follow(Object(store), 'stored', (write) => {
           reporter.report({ kind: 'own-write', node: port.self(), write, isLast: ++writes === mostWrites });
           return writes < mostWrites;
