@@ -41,8 +41,8 @@ for (const isKept of [false, true])
     await using server = await deployment.serve('this', { ...folder, after: oldServer });
     await open(neighbour, 'this');
     for (const page of [old, alone]) {
-      await expect.poll(alarmIn(page, 'signaling'), { timeout: 30_000 }).toMatch(/older version .* reload the page/);
-      await expect.poll(syncIn(page), { timeout: 30_000 }).toMatchObject({ server: 'refused' });
+      await expect.poll(alarmIn(page, 'signaling'), { timeout: 30_000 }).toMatch(/newer version .* reload the page/);
+      await expect.poll(syncIn(page), { timeout: 30_000 }).toMatchObject({ server: 'newer' });
     }
     expect(server.log).toContain('with an older version than this server');
     const sockets = socketsOf(old);
@@ -62,13 +62,8 @@ for (const isKept of [false, true])
     await old.evaluate(() => todoList.delete('before 1'));
     await expect.poll(syncIn(old)).toMatchObject({ saved: 'device', saving: false });
 
-    // The user of the old tab goes on typing, which makes it try as often as it can.
-    const tried = sockets.length;
-    await expect
-      .poll(() => old.keyboard.press('a').then(() => sockets.length), { timeout: 40_000, intervals: [250] })
-      .toBeGreaterThan(tried + 3);
-    const meanPauseMs = ((sockets.at(-1) ?? 0) - (sockets[0] ?? 0)) / (sockets.length - 1);
-    expect(meanPauseMs).toBeGreaterThan(2500);
+    // A refused tab tries again after 30 s, and then only every 5 minutes.
+    expect(sockets.length).toBeLessThanOrEqual(2);
     expect(await itemsIn(old)()).not.toHaveProperty(['new 0']);
     expect(await itemsIn(neighbour)()).not.toHaveProperty(['old 0']);
 
