@@ -110,10 +110,9 @@ export class Compactor {
   }
 
   async #sweepOut(): Promise<void> {
-    await purge(this.#log, this.#isTight).catch(async (error: unknown) => {
-      await this.#reserve.spend(error);
-      await purge(this.#log, true);
-    });
+    await purge(this.#log, this.#isTight).catch((error: unknown) =>
+      this.#reserve.spend(error, () => purge(this.#log, true)),
+    );
     await this.#sidecars.trim();
   }
 

@@ -15,6 +15,9 @@ import { IdbStorage } from './storage.ts';
 import { unsyncedIn } from './unsynced.ts';
 import * as writing from './writing.ts';
 
+// These tests hold the clock, and their disk frees space at once.
+vi.mock('../../async/sleep.ts', () => ({ sleep: async () => undefined }));
+
 vi.mock('./compactor.ts', { spy: true });
 vi.setConfig({ testTimeout: 120_000 });
 

@@ -5,17 +5,21 @@
  * The invariant: once a tab knows that the reserve is missing, it stores no new value until the reserve is back.
  */
 import { deleteDB } from 'idb';
+import { sleep } from '../../async/sleep.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import { endOf } from './reading.ts';
 import { isFull } from './writing.ts';
 
 const name = 'tabring/reserve';
 
-/** Enough for a small step of compaction. Chromium keeps a record of over 64 KiB in a file, whose space it frees at once. */
+/** Enough for a small step of compaction. Chromium keeps a record of over 64 KiB in a file, whose space it frees without a compaction. */
 const reserveBytes = 256 * 1024;
 
 /** In ms. A frozen tab may hold up the reserve's database, and no write waits for that tab. */
 const answerMs = 2000;
+
+/** The pauses between the tries of a write. Chromium frees a database's file some ms after its deletion, and tells nobody. */
+const freeingMs = [25, 100, 300, 600];
 
 export class Reserve {
   #state: 'unknown' | 'kept' | 'missing' = 'unknown';
@@ -39,11 +43,21 @@ export class Reserve {
     });
   }
 
-  /** Answers the failure of a write that frees space. Resolves when the write may be tried again, and throws any other error again. */
-  async spend(error: unknown): Promise<void> {
+  /** Answers the failure of a write that frees space. If the disk is full, it gives up the reserve and repeats the write. */
+  async spend(error: unknown, repeat: () => Promise<unknown>): Promise<void> {
     if (!isFull(error)) throw error;
+    const pauses = this.isMissing ? [] : freeingMs;
     this.#state = 'missing';
     await withTimeout(answerMs, deleteDB(name), () => undefined).catch(() => undefined);
+    for (const ms of pauses) {
+      try {
+        return void (await repeat());
+      } catch (again) {
+        if (!isFull(again)) throw again;
+        await sleep(ms);
+      }
+    }
+    await repeat();
   }
 }
 

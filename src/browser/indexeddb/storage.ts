@@ -254,10 +254,8 @@ export class IdbStorage implements StoragePort {
         });
       const done = append().catch(async (error: unknown) => {
         if (!hasDeletes) throw error;
-        await this.#reserve.spend(error);
         // At the end of the page, a later commit may be in the log already.
-        if (this.#isEnding) throw error;
-        await append();
+        await this.#reserve.spend(error, () => (this.#isEnding ? Promise.reject(error) : append()));
       });
       this.#lastCommits?.add({ batches, number: log.lastNumber }, done);
       await done;

@@ -15,6 +15,9 @@ import { summaryOf } from '../summary.ts';
 import { unsyncedIn } from '../unsynced.ts';
 import * as earlierRecords from './reader.ts';
 
+// These tests hold the clock, and their disk frees space at once.
+vi.mock('../../../async/sleep.ts', () => ({ sleep: async () => undefined }));
+
 vi.mock('../compaction.ts', { spy: true });
 vi.mock('../compactor.ts', { spy: true });
 vi.setConfig({ testTimeout: 120_000 });
