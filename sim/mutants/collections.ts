@@ -185,9 +185,9 @@ const ofLaws: readonly Mutant[] = [
   },
   {
     name: 'collection: an undo wins against a concurrent edit',
-    file: '../collection/editing/field-writes.ts',
-    find: "writeField(item, name, 'yielding', value,",
-    replace: "writeField(item, name, 'edit', value,",
+    file: '../collection/editing/apply-edit.ts',
+    find: "? 'default' : 'yielding', value, author)",
+    replace: "? 'default' : 'edit', value, author)",
     test: 'src/collection/editing/undo.test.ts',
   },
   {
