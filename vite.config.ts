@@ -47,7 +47,7 @@ const written = (): Plugin => {
   };
 };
 
-/** Gives the service worker the list of what it keeps ([HOST-1]). */
+/** Gives the service worker the list of what it keeps. */
 const delivery = (): Plugin => ({
   name: 'tabring-delivery',
   apply: 'build',
@@ -111,7 +111,7 @@ export default defineConfig({
         },
       },
     },
-    // All of the page is there from the start, in all languages ([HOST-1]). The first script has the store and the ring's picture.
+    // All of the page is there from the start, in all languages. The first script has the store and the ring's picture.
     // Someone who runs "npm start" cannot act on a warning about its size. e2e/page/budgets.spec.ts checks that size.
     chunkSizeWarningLimit: 1500,
   },

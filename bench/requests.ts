@@ -40,7 +40,7 @@ export function puts(page: Page, keys: readonly string[]): Promise<number[]> {
   );
 }
 
-/** The same, while the page reads the store's trace ([MON-2]). */
+/** The same, while the page reads the store's trace. */
 export async function overheardPuts(page: Page, keys: readonly string[]): Promise<number[]> {
   await using over = await page.evaluateHandle(() => {
     const controller = new AbortController();

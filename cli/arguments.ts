@@ -2,7 +2,7 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { UsageError } from '../src/node/commands/usage-error.ts';
 
-/** The options that choose what a command acts on. A script's empty variable must not stand for everything, or for the default ([API-32]). */
+/** The options that choose what a command acts on. A script's empty variable must not stand for everything, or for the default. */
 const ifEmpty: Readonly<Record<string, string>> = {
   data: "name the keeper's folder",
   owner: 'name the account, or leave the option out for all accounts',

@@ -1,4 +1,4 @@
-/** `tabring backup`: copies the rooms of `tabring serve --keep`, whether or not that server runs ([KEEP-30]). */
+/** `tabring backup`: copies the rooms of `tabring serve --keep`, whether or not that server runs. */
 
 import { backUpRoom, lacksDataOf, type Outcome } from '../src/keeper/node/backups/backup-room.ts';
 import { RoomFinder } from '../src/keeper/node/backups/room-finder.ts';

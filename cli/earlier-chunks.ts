@@ -1,4 +1,4 @@
-/** An export takes the bytes of unreachable files from the backup that it replaces, which may have their last copy ([FILE-10]). */
+/** An export takes the bytes of unreachable files from the backup that it replaces, which may have their last copy. */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import type { SpareChunks } from '../src/backup/room-file/export-room.ts';

@@ -1,4 +1,4 @@
-/** `tabring forget`: deletes a room of `tabring serve --keep`, whether or not that server runs ([KEEP-11]). */
+/** `tabring forget`: deletes a room of `tabring serve --keep`, whether or not that server runs. */
 
 import { WorkerClient } from '../src/keeper/node/backups/worker-client.ts';
 import type { KeeperFolder } from '../src/keeper/node/folder.ts';

@@ -1,4 +1,4 @@
-/** `tabring invitation`: lets members back into a kept room whose newest invitation is lost ([KEEP-36]). */
+/** `tabring invitation`: lets members back into a kept room whose newest invitation is lost. */
 
 import { WorkerClient } from '../src/keeper/node/backups/worker-client.ts';
 import { damagedRecord, type KeeperFolder } from '../src/keeper/node/folder.ts';

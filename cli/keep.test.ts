@@ -21,7 +21,7 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-test('[HOST-4] a wrong link is refused at once, as an argument and from the environment', async () => {
+test('a wrong link is refused at once, as an argument and from the environment', async () => {
   const cut = 'https://shop.example/#/r/~calm-cove-x2f7/cart/main?s=AAEC';
   await expect(keep([cut])).rejects.toThrow(/cut short/);
   await expect(keep(['https://shop.example/#/r/kitchen', './data'])).rejects.toThrow(/"\.\/data" is not used/);
@@ -78,7 +78,7 @@ async function printedStatus(): Promise<string> {
   return log.mock.calls.join('\n');
 }
 
-test('[HOST-11] the status is written in place if the disk takes no new file', async () => {
+test('the status is written in place if the disk takes no new file', async () => {
   const file = join(folder, 'a.sqlite');
   writeStatus(file, { ...running(), at: 0, alarms: ['long '.repeat(1000)] });
   vi.mocked(writeFileSync).mockImplementationOnce(refuse);
@@ -86,7 +86,7 @@ test('[HOST-11] the status is written in place if the disk takes no new file', a
   expect(await printedStatus()).toMatch(/^kitchen runs .*\n {2}The disk of this node is full/);
 });
 
-test('[HOST-11] a node that can only touch its status still runs', async () => {
+test('a node that can only touch its status still runs', async () => {
   const file = join(folder, 'a.sqlite');
   writeStatus(file, { ...running(), at: 0 });
   vi.mocked(writeFileSync).mockImplementationOnce(refuse).mockImplementationOnce(refuse);

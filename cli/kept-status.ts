@@ -73,7 +73,7 @@ function bytesOf(status: KeptStatus): Buffer {
   return bytes;
 }
 
-/** Writes the status beside the data. Each way needs less of the disk than the one before ([HOST-11]). */
+/** Writes the status beside the data. Each way needs less of the disk than the one before. */
 export function writeStatus(file: string, status: KeptStatus): void {
   const path = `${file}.json`;
   let isFull = false;

@@ -1,4 +1,4 @@
-/** `tabring move`: gives labels with their rooms to another keeper, whether or not the servers run ([KEEP-55]). */
+/** `tabring move`: gives labels with their rooms to another keeper, whether or not the servers run. */
 import { realpathSync } from 'node:fs';
 import { KeeperFolder } from '../src/keeper/node/folder.ts';
 import { Labels } from '../src/keeper/node/labels/labels.ts';

@@ -37,13 +37,13 @@ async function importInOutage(from: 'getCopy' | 'putCopy', ms: number) {
   return { a, last, hasFailed: report.hasFailed };
 }
 
-test.each(['getCopy', 'putCopy'] as const)('[FILE-12] an import waits out an outage at a %s', async (from) => {
+test.each(['getCopy', 'putCopy'] as const)('an import waits out an outage at a %s', async (from) => {
   const { a, ...ending } = await importInOutage(from, 10_000);
   expect(ending).toEqual({ last: 'Imported 20 keys (20 added).', hasFailed: false });
   for (const key of keys) expect((await within(a.get(key))).values).toEqual([['tea']]);
 });
 
-test.each(['getCopy', 'putCopy'] as const)('[FILE-12] after 30 s at a %s, it does not blame the file', async (from) => {
+test.each(['getCopy', 'putCopy'] as const)('after 30 s at a %s, it does not blame the file', async (from) => {
   expect(await importInOutage(from, 100_000)).toMatchObject({
     last: expect.stringMatching(/^No device has confirmed 20 lines/),
     hasFailed: true,
@@ -53,7 +53,7 @@ test.each(['getCopy', 'putCopy'] as const)('[FILE-12] after 30 s at a %s, it doe
 test.each([
   [10_000, keys, 1],
   [100_000, [], 0],
-])('[FILE-12] an export waits out an outage of %i ms for at most 30 s', async (ms, expected, coverage) => {
+])('an export waits out an outage of %i ms for at most 30 s', async (ms, expected, coverage) => {
   const { a, store, cutFor } = await visitedRoom();
   await within(Promise.all(keys.map((key) => a.put(key, ['tea']))));
   cutFor(ms);

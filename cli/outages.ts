@@ -1,5 +1,5 @@
 /**
- * `tabring export` and `import` wait while no device of the room answers, as when its tabs show a dialog or lose their connection ([FILE-12]).
+ * `tabring export` and `import` wait while no device of the room answers, as when its tabs show a dialog or lose their connection.
  * The invariant: only requests that change nothing by a repetition are repeated.
  */
 import { sleep } from '../src/async/sleep.ts';

@@ -1,4 +1,4 @@
-/** `tabring restore`: merges the rooms of a backup with those of `tabring serve --keep`, whether or not that server runs ([KEEP-31]). */
+/** `tabring restore`: merges the rooms of a backup with those of `tabring serve --keep`, whether or not that server runs. */
 
 import { existsSync } from 'node:fs';
 import { type Copy, Restoring } from '../src/keeper/node/backups/restoring.ts';

@@ -38,7 +38,7 @@ const withSqlite = {
     '**/e2e/compatibility/migration.spec.ts',
   ],
   // These only slow a tab down, or use no profile of Chromium on a disk.
-  grepInvert: /stands still|\[MEM-4\]|\[ID-(9|11)\].*1\.8\.0|in Firefox/,
+  grepInvert: /stands still|\[MEM-4\]|tabs? of 1\.8\.0|in Firefox/,
   workers: 1,
   use: { ...still, launchOptions: { ...lightLaunchOptions, args: [...lightLaunchOptions.args, inSqlite] } },
 };

@@ -102,7 +102,7 @@ describe('the page', () => {
     expect([await policy('HEAD'), await policy('GET')]).toEqual(['cross-origin', 'same-origin']);
   });
 
-  it('[SIG-42] any page can read the answer to a probe, which names no file', async () => {
+  it('any page can read the answer to a probe, which names no file', async () => {
     const accept = { Accept: 'application/x-tabring-probe' };
     const headers = { 'access-control-allow-origin': '*', 'content-type': accept.Accept };
     for (const path of ['/', '/missing.js'])

@@ -277,7 +277,7 @@ test('[REPEAT-1] the example of a merge that is written back runs', async () => 
   await store.close();
 });
 
-test('[LWW-1] the example of last write wins runs, and prints what it says', async () => {
+test('the example of last write wins runs, and prints what it says', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const openStore = openAlone;
 
@@ -529,7 +529,7 @@ test('the recipe "who added this" in the guide names the author', async () => {
   expect(log.mock.calls).toEqual([['tea, by Ann']]);
 });
 
-test('[SIG-40] the example of a login in the guide shows its button, and closes the store first', async () => {
+test('the example of a login in the guide shows its button, and closes the store first', async () => {
   const transport = Object.assign(new MemoryHub().transport(), { server: () => ({ trouble: 'login' as const }) });
   const store = await tabring.openStore({ room: 'kitchen', ports: { transport, storage: new MemoryStorage() } });
   const loginButton = Object.assign(new EventTarget(), { hidden: true });

@@ -63,7 +63,7 @@ const loaded = new Promise((resolve) => window.addEventListener('load', resolve,
 
 /**
  * Resolves with whether the ring, the lessons and the other languages are loaded. They come last, so that the shop opens sooner, and
- * without being asked for, so that they are there if the server goes away ([HOST-1]).
+ * without being asked for, so that they are there if the server goes away.
  */
 const rest = (isShop() ? Promise.race([isOpen.then(() => after(calm)), after(latest), leftShop]) : loaded)
   .then(() =>

@@ -1,4 +1,4 @@
-/** Downloads the page's build as its service worker does: one wrong file keeps all devices on their old build ([SIG-16]). */
+/** Downloads the page's build as its service worker does: one wrong file keeps all devices on their old build. */
 import { type BuiltFile, isContentOf, mayBeEdited, mayBeRecoded, stampName } from '../../src/wire/revision.ts';
 import type { Finding } from './finding.ts';
 

@@ -1,4 +1,4 @@
-/** `tabring check`: tests a deployment from outside, step by step as a tab would use it ([SIG-16]). */
+/** `tabring check`: tests a deployment from outside, step by step as a tab would use it. */
 import { isIP } from 'node:net';
 import { UsageError } from '../../src/node/commands/usage-error.ts';
 import { withLabel } from '../../src/node/signaling/probe-server.ts';

@@ -1,4 +1,4 @@
-/** The signaling server that a page dials unless its code names one ([SIG-45]). */
+/** The signaling server that a page dials unless its code names one. */
 import { findServer } from '../../src/node/signaling/server-search.ts';
 import { serverNamed, signalingMeta } from '../../src/store/server-of-page.ts';
 import { answerTimeoutMs, type Finding } from './finding.ts';

@@ -1,4 +1,4 @@
-/** Reads the keeper's problems from the server's health report ([KEEP-34]). */
+/** Reads the keeper's problems from the server's health report. */
 import { answerTimeoutMs, type Finding } from './finding.ts';
 
 /** Finds nothing if a proxy keeps the report to itself. */

@@ -1,4 +1,4 @@
-/** Opens a socket link to the server's keeper as a tab does, in a room without a node, and has one message returned ([SIG-16]). */
+/** Opens a socket link to the server's keeper as a tab does, in a room without a node, and has one message returned. */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { newTrialRoom, trialEvents } from '../../src/keeper/trial.ts';
 import { HelloExchange } from '../../src/network/socket/hello.ts';

@@ -1,4 +1,4 @@
-/** The additions of `tabring init --cloudflare`: one `wrangler deploy` then builds and publishes page, signaling and keeper ([INIT-3]). */
+/** The additions of `tabring init --cloudflare`: one `wrangler deploy` then builds and publishes page, signaling and keeper. */
 import type { Manifest } from './manifest.ts';
 import type { PackageManager } from './package-manager.ts';
 

@@ -66,7 +66,7 @@ async function install(declared: string | undefined, record?: { resolved?: strin
 
 const fromTarball = () => install('file:../tabring.tgz', { resolved: 'file:../tabring.tgz' });
 
-test('[INIT-1] a new folder gets the template, a .gitignore, and a name that npm accepts', async () => {
+test('a new folder gets the template, a .gitignore, and a name that npm accepts', async () => {
   const root = await fromTarball();
   await write({ 'host/node_modules/tabring/examples/list/dist/old.js': '' });
   await createProject(root, 'list', join(folder, 'Meine Kurse/Größe 2'));
@@ -87,7 +87,7 @@ test('[INIT-1] a new folder gets the template, a .gitignore, and a name that npm
   ]);
 });
 
-test.each(Object.keys(templates))('[INIT-5] two applications from %s name their rooms differently', async (name) => {
+test.each(Object.keys(templates))('two applications from %s name their rooms differently', async (name) => {
   const namesIn = async (project: string): Promise<string[]> => {
     await write({ [`${project}/package.json`]: { dependencies: { tabring: '2.0.0' } } });
     await createProject(repository, name, join(folder, project));
@@ -100,7 +100,7 @@ test.each(Object.keys(templates))('[INIT-5] two applications from %s name their 
   expect(two).not.toContain(one[0]);
 });
 
-test('[INIT-1] the package.json of "npm init" and "npm install" keeps what the user has chosen', async () => {
+test('the package.json of "npm init" and "npm install" keeps what the user has chosen', async () => {
   const root = await fromTarball();
   const own = {
     name: 'mine',
@@ -140,7 +140,7 @@ test.for<[what: string, files: Record<string, unknown>, links: Record<string, st
   ['a broken package.json', { 'app/package.json': '{' }, {}, /no valid package\.json/],
   ['a file in place of the project', { app: 'mine' }, {}, /is not a folder/],
   ['a link to nothing in place of the project', {}, { app: 'none' }, /is not a folder/],
-])('[INIT-1] nothing is written if there is %s', async ([, files, links, message]) => {
+])('nothing is written if there is %s', async ([, files, links, message]) => {
   const root = await fromTarball();
   await write(files);
   for (const [path, target] of Object.entries(links)) await symlink(target, join(folder, path));
@@ -149,7 +149,7 @@ test.for<[what: string, files: Record<string, unknown>, links: Record<string, st
   expect(await contents()).toEqual(before);
 });
 
-test('[INIT-1] a write that fails takes back the new files, and leaves a file that came meanwhile', async () => {
+test('a write that fails takes back the new files, and leaves a file that came meanwhile', async () => {
   await write({ 'late.js': 'mine' });
   const before = await contents();
   const files = new Map(['a.js', 'src/b.js', 'late.js'].map((path) => [path, Buffer.from('new')]));
@@ -247,14 +247,14 @@ test.for<[manager: string, agent: string, files: Record<string, string>]>([
   expect(commands).toEqual([`${manager} install`, `${manager} run dev`, `${manager} run test`]);
 });
 
-test('[INIT-1] under Yarn, a new project gets its own lockfile, and keeps settings that are there', async () => {
+test('under Yarn, a new project gets its own lockfile, and keeps settings that are there', async () => {
   await write({ 'host/app/.yarnrc.yml': 'mine' });
   await createProject(await fromTarball(), 'list', join(folder, 'host/app'), 'yarn');
   expect(await readFile(join(folder, 'host/app/yarn.lock'), 'utf8')).toBe('');
   expect(await readFile(join(folder, 'host/app/.yarnrc.yml'), 'utf8')).toBe('mine');
 });
 
-test('[INIT-1] under pnpm, a new project is a workspace of its own', async () => {
+test('under pnpm, a new project is a workspace of its own', async () => {
   await createProject(await fromTarball(), 'list', join(folder, 'host/app'), 'pnpm');
   expect(await readdir(join(folder, 'host/app'))).toContain('pnpm-workspace.yaml');
 });
@@ -275,7 +275,7 @@ test('the package ships each template, and the files that they share are equal',
   }
 });
 
-test('[INIT-3] a project for Cloudflare has a Worker whose deployment builds the page, and replaces none', async () => {
+test('a project for Cloudflare has a Worker whose deployment builds the page, and replaces none', async () => {
   const root = await fromTarball();
   const name = `${'a'.repeat(53)} shop`;
   await createProject(root, 'list', join(folder, name), 'pnpm', { isForCloudflare: true });

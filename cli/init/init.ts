@@ -1,4 +1,4 @@
-/** `tabring init`: starts an application from one of the examples ([INIT-1]). */
+/** `tabring init`: starts an application from one of the examples. */
 import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { printable } from '../../src/node/commands/output.ts';

@@ -1,4 +1,4 @@
-/** A browser remembers its last room by name, so two applications with one name on one origin would share that room ([INIT-5]). */
+/** A browser remembers its last room by name, so two applications with one name on one origin would share that room. */
 import { randomBytes } from 'node:crypto';
 
 /** The places where a template names its rooms: its call of `pageInvitation`, and its menu. */

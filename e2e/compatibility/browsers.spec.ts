@@ -129,7 +129,7 @@ test('[SIG-30] two WebKit tabs share a room without a server', async ({ webkit, 
   expect(await webkit.evaluate(() => tabring.view().links.map(({ state }) => state))).toEqual(['open']);
 });
 
-test('[API-4] a WebKit without WebRTC says so on the page, and what to do', async ({ webkit, address }) => {
+test('a WebKit without WebRTC says so on the page, and what to do', async ({ webkit, address }) => {
   await webkit.goto(new URL('/', address).href);
   const text = (): Promise<string> =>
     webkit.evaluate(() => document.querySelector('tb-app')?.shadowRoot?.querySelector('main')?.textContent ?? '');
@@ -146,7 +146,7 @@ const lacks = {
 };
 
 for (const [path, [english = '', german = '']] of Object.entries(lacks))
-  test(`[API-12] a browser without ${path} says so, in English and German`, async ({ page, address }) => {
+  test(`a browser without ${path} says so, in English and German`, async ({ page, address }) => {
     await page.addInitScript((path) => {
       const names = path.split('.');
       const last = names.pop() ?? '';

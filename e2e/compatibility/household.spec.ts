@@ -29,9 +29,7 @@ const open = (page: Page, server: Served, hash = '') => openHousehold(page, addr
 const close = (page: Page) => page.evaluate(() => tabring.close());
 
 for (const days of [1, 90])
-  test(`[STO-4] [INV-2] profiles of protocol 9 find their room on day ${days}, open whole, and merge`, async ({
-    ring,
-  }) => {
+  test(`[STO-4] profiles of protocol 9 find their room on day ${days}, open whole, and merge`, async ({ ring }) => {
     await using server = await deployment.serve('this');
     const { at, phone, laptop, united } = recordedHousehold(server.url);
     const pages: Page[] = [];
@@ -149,7 +147,7 @@ for (const build of ['tabring-336c95d3', 'tabring-1.2.0'])
   });
 
 for (const how of replacements) {
-  test(`[STO-4] [INV-2] each profile of a ${how} room of 1.2.0 opens whole by itself`, async ({ ring }) => {
+  test(`[STO-4] each profile of a ${how} room of 1.2.0 opens whole by itself`, async ({ ring }) => {
     await using server = await deployment.serve('this');
     const { at, laptop, tablet, phone, desktop } = recordedReplacedRoom(how, server.url);
     for (const [name, device] of Object.entries({ laptop, tablet, phone, desktop })) {

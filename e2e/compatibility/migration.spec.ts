@@ -99,7 +99,7 @@ test(`[STO-4] [ID-11] a new tab shows what a frozen tab of ${lastWithoutLog} has
   await expect.poll(itemsIn(old)).toEqual({ ...left, ...ofNew, ...later });
 });
 
-test(`[STO-4] [ID-2] [ID-9] closed tabs of ${lastWithoutLog} hold up an erasure, and an heir takes them over`, async ({
+test(`[STO-4] [ID-2] closed tabs of ${lastWithoutLog} hold up an erasure, and an heir takes them over`, async ({
   ring,
   addresses,
 }) => {
@@ -125,7 +125,7 @@ test(`[STO-4] [ID-2] [ID-9] closed tabs of ${lastWithoutLog} hold up an erasure,
   await expect.poll(unsyncedIn(page)).toBe(6);
 });
 
-test(`[STO-4] [ID-9] a tab of ${lastWithoutLog} erases no unsynced write of a new tab`, async ({ ring, addresses }) => {
+test(`[STO-4] a tab of ${lastWithoutLog} erases no unsynced write of a new tab`, async ({ ring, addresses }) => {
   const laptop = await ring.newContext();
   await (await tabWith(laptop, addresses[lastWithoutLog])).close();
   await (await tabWith(laptop, addresses.this, itemsOf(3))).close();

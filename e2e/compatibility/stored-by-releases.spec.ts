@@ -81,7 +81,7 @@ async function expectShutOut(ring: TabRing, site: Site, { formerInvitations }: T
 }
 
 for (const build of releases) {
-  test(`[STO-4] [INV-2] each profile of ${build} opens whole by itself`, async ({ ring, deployment }) => {
+  test(`[STO-4] each profile of ${build} opens whole by itself`, async ({ ring, deployment }) => {
     await using server = await deployment.serve('this');
     const { at, laptop, phone } = recordedDays(build, 'node', server.url);
     const site = { url: server.url, clock: clockAt(at + 90 * dayMs) };
@@ -114,7 +114,7 @@ for (const build of releases) {
   });
 
   for (const hostName of hostNames)
-    test(`[KEEP-20] [DAY-4] a kept room of ${build} opens whole on ${hostName}, with its snapshots and its revocation`, async ({
+    test(`[KEEP-20] a kept room of ${build} opens whole on ${hostName}, with its snapshots and its revocation`, async ({
       ring,
       deployment,
     }) => {

@@ -15,7 +15,7 @@ import { skip } from '../support/fixtures.ts';
 import { lackingPrograms } from '../support/webkit.ts';
 import { WebKitDevice } from '../support/webkit-device.ts';
 
-test('[LINK-8] WebKit shares items, photos and a note in a kept room, and has them after an offline restart', async ({
+test('WebKit shares items, photos and a note in a kept room, and has them after an offline restart', async ({
   page: laptop,
 }) => {
   const lacking = lackingPrograms();

@@ -117,7 +117,7 @@ test('[STO-2] [STO-1] no transaction of a tab is committed for a while', ({ clus
     await alarmed(cluster, victim, 'storage-failed', false);
   }));
 
-test('[STO-42] while all disks stall, the shop says that saving is slow, and saves each edit afterwards', async ({
+test('while all disks stall, the shop says that saving is slow, and saves each edit afterwards', async ({
   cluster,
 }) => {
   const [shop] = await cluster.open(1, { url: cluster.shop, scripts: [breakableDisks] });

@@ -57,7 +57,7 @@ test('[SIG-7] without the server, two new tabs of a browser become one ring, als
   expect((await second.put('key', 'new')).acks).toHaveLength(2);
 });
 
-test('[API-3] a room that is left while it opens leaves no socket, no worker and no database', async ({ cluster }) => {
+test('a room that is left while it opens leaves no socket, no worker and no database', async ({ cluster }) => {
   const [other] = await cluster.open(1);
   const page = await (await cluster.newContext()).newPage();
   const sockets: { closed: boolean }[] = [];

@@ -51,7 +51,7 @@ async function keepIn(internet: Internet, { namespace }: Host, environment = {})
   await internet.start(namespace, command, /members? up/, environment);
 }
 
-test('[LINK-6] [SIG-16] a keeper behind a 1:1 NAT needs no public address', async ({ internet, cloud, phone }) => {
+test('[LINK-6] a keeper behind a 1:1 NAT needs no public address', async ({ internet, cloud, phone }) => {
   const { address } = cloud.router;
   const keep = ['--keep', join(internet.folder, 'kept')];
   await serve(internet, cloud.namespace, keep, { TABRING_HOSTS: address, TABRING_STUN_PORT: `${stunPort}` });
@@ -62,17 +62,13 @@ test('[LINK-6] [SIG-16] a keeper behind a 1:1 NAT needs no public address', asyn
   expect(await visit(internet, phone, linkAt(address), 'keep')).toContain('found tea');
 });
 
-test('[HOST-21] a kept node behind a 1:1 NAT offers the address that it is given', async ({
-  internet,
-  cloud,
-  phone,
-}) => {
+test('a kept node behind a 1:1 NAT offers the address that it is given', async ({ internet, cloud, phone }) => {
   await serve(internet, internet.server, [], { TABRING_STUN: 'off' });
   await keepIn(internet, cloud, inCloud(cloud));
   expect(await visit(internet, phone, linkAt(serverAddress))).toContain('found tea');
 });
 
-test('[HOST-21] a kept node behind a 1:1 NAT learns its address by STUN', async ({ internet, cloud, phone }) => {
+test('a kept node behind a 1:1 NAT learns its address by STUN', async ({ internet, cloud, phone }) => {
   await serve(internet, internet.server, []);
   await keepIn(internet, cloud);
   expect(await visit(internet, phone, linkAt(serverAddress))).toContain('found tea');

@@ -106,7 +106,7 @@ async function shop(cluster: Cluster, members: number, meanwhile?: (carts: Carts
 const check = (internet: Internet, { namespace }: Host): Promise<string> =>
   internet.output(namespace, tabring('check', url));
 
-test('[SIG-14] [SIG-16] two homes behind ordinary NATs link with tabring serve alone', { tag: '@ci' }, async ({
+test('[SIG-14] two homes behind ordinary NATs link with tabring serve alone', { tag: '@ci' }, async ({
   internet,
   cluster,
 }) => {
@@ -119,17 +119,14 @@ test('[SIG-14] [SIG-16] two homes behind ordinary NATs link with tabring serve a
   expect(lines).not.toContain('FAIL');
 });
 
-test('[HOST-20] tabs behind symmetric NATs form one ring through a kept node', async ({ internet, cluster }) => {
+test('tabs behind symmetric NATs form one ring through a kept node', async ({ internet, cluster }) => {
   await serve(internet);
   await keep(internet, cluster);
   await meet(internet, cluster, await twoHomes(internet, { nat: 'symmetric' }));
   await shop(cluster, 3);
 });
 
-test('[HOST-20] tabs in a Wi-Fi with client isolation form one ring through a kept node', async ({
-  internet,
-  cluster,
-}) => {
+test('tabs in a Wi-Fi with client isolation form one ring through a kept node', async ({ internet, cluster }) => {
   await serve(internet);
   await keep(internet, cluster);
   const wifi = await internet.addRouter();
@@ -148,9 +145,7 @@ for (const [transport, turnPort] of [
   });
 }
 
-test('[SIG-16] tabring check names a missing STUN server, and a TURN server that lacks external-ip', async ({
-  internet,
-}) => {
+test('tabring check names a missing STUN server, and a TURN server that lacks external-ip', async ({ internet }) => {
   const { TABRING_TURN = '', TABRING_TURN_SECRET } = await startTurn(internet, false);
   const overTcp = TABRING_TURN.split(',').filter((each) => each.endsWith('tcp'));
   await serve(internet, { TABRING_STUN: 'off', TABRING_TURN: overTcp.join(), TABRING_TURN_SECRET });
@@ -193,10 +188,7 @@ for (const [network, options, environment, words] of [
   ['blocked UDP', { onlyTcpPorts: [port] }, {}, /^UDP seems to be blocked.*TCP or TLS/],
   ['no STUN', {}, { TABRING_STUN: 'off' }, /^No STUN server is configured.*TABRING_STUN_PORT/],
 ] as const) {
-  test(`[NET-11] with ${network} and no relay, the alarm names the cause and the fixes`, async ({
-    internet,
-    cluster,
-  }) => {
+  test(`with ${network} and no relay, the alarm names the cause and the fixes`, async ({ internet, cluster }) => {
     await serve(internet, environment);
     const [one, other] = await twoHomes(internet, options);
     const first = await (await prepare(internet, cluster, one))();

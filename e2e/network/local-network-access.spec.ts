@@ -5,7 +5,7 @@ import { startServer } from '../../signaling-server/server.ts';
 import { launchOptions } from '../support/launch.ts';
 import { buildTransportPage } from '../support/transport-page/build.ts';
 
-test('[SIG-17] if Chrome keeps a public page from a local signaling server, the alarm says so until the user allows it', async () => {
+test('if Chrome keeps a public page from a local signaling server, the alarm says so until the user allows it', async () => {
   const dist = await buildTransportPage();
   const site = await startServer({ dist, isDemo: false });
   const origin = `http://shop.example:${site.port}`;

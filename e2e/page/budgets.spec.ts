@@ -63,7 +63,7 @@ test('nothing is painted while nothing happens', async ({ browser, server }) => 
   await page.close();
 });
 
-test('[MON-3] a page asks other nodes what they see only while it shows their links, and is not hidden', async ({
+test('a page asks other nodes what they see only while it shows their links, and is not hidden', async ({
   cluster,
 }) => {
   const { page } = await cluster.openShopWith(1);

@@ -20,7 +20,7 @@ async function doubleClick(target: Locator, between: () => Promise<unknown>): Pr
   await mouse.up({ clickCount: 2 });
 }
 
-test('[APP-30] a double click removes one line, and cuts or heals once; on + and − it counts twice', async ({
+test('a double click removes one line, and cuts or heals once; on + and − it counts twice', async ({
   page,
   server,
 }) => {
@@ -48,13 +48,13 @@ test('[APP-30] a double click removes one line, and cuts or heals once; on + and
   await expect(page.getByTestId('cut-banner')).toBeHidden();
 });
 
-test('[APP-30] two quick clicks turn the theme twice', async ({ page, server }) => {
+test('two quick clicks turn the theme twice', async ({ page, server }) => {
   await page.goto(`${server.url}/#/states/three-tabs`);
   await button(page, 'Theme: auto').dblclick();
   await expect(button(page, 'Theme: dark')).toBeVisible();
 });
 
-test('[APP-30] a double tap removes one line, also if the browser does not count taps', async ({ cluster }) => {
+test('a double tap removes one line, also if the browser does not count taps', async ({ cluster }) => {
   const [{ page }] = await cluster.open(1);
   for (const name of ['Add Eggs', 'Add Honey', 'Add Milk']) await button(page, name).click();
   /** Taps each of the buttons at the place of the first one, or `apart` px further each, as Safari on iOS reports it. */
@@ -79,7 +79,7 @@ test('[APP-30] a double tap removes one line, also if the browser does not count
   await expect.poll(() => cartOf(page)).toEqual(['2 honey', '2 milk']);
 });
 
-test('[APP-30] a double click on "Keep all of them, merged" leaves one version', async ({ cluster }) => {
+test('a double click on "Keep all of them, merged" leaves one version', async ({ cluster }) => {
   const [tab] = await cluster.open(1);
   const { page } = tab;
   await page.getByRole('link', { name: 'Ring', exact: true }).click();

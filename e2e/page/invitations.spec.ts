@@ -16,7 +16,7 @@ async function host(cluster: Cluster, url: string): Promise<Tab> {
 
 const hasPantry = async (tab: Tab): Promise<void> => expect((await tab.get('pantry')).values).toEqual(['saffron']);
 
-test('[HOST-3] the address bar is the invitation on each page of the room, and every way back to the room works', {
+test('the address bar is the invitation on each page of the room, and every way back to the room works', {
   tag: '@ci',
 }, async ({ cluster, server }) => {
   const first = await host(cluster, server.url);
@@ -52,7 +52,7 @@ test('[HOST-3] the address bar is the invitation on each page of the room, and e
   await expect(page).toHaveURL(link);
 });
 
-test('[HOST-3] [SEC-3] any tab can replace the secret: all address bars follow, and old addresses lead to the new one', async ({
+test('[SEC-3] any tab can replace the secret: all address bars follow, and old addresses lead to the new one', async ({
   cluster,
   server,
 }) => {
@@ -80,7 +80,7 @@ test('[HOST-3] [SEC-3] any tab can replace the secret: all address bars follow, 
   await hasPantry(again);
 });
 
-test('[HOST-6] for a link that was cut short, the page says how to get a whole one', async ({ cluster, server }) => {
+test('for a link that was cut short, the page says how to get a whole one', async ({ cluster, server }) => {
   const link = await invitation(await host(cluster, server.url));
   const stranger = await (await cluster.newContext()).newPage();
   for (const length of [link.length - 1, link.length - 20, link.indexOf('?')]) {
@@ -118,7 +118,7 @@ test('[SEC-1] a room whose secret an earlier build has stored opens by its old a
 
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
 
-test('[HOST-1] [HOST-3] links with parameters, or with an encoded #, lead into the room, also without the server', async ({
+test('links with parameters, or with an encoded #, lead into the room, also without the server', async ({
   cluster,
   server,
 }) => {
@@ -153,7 +153,7 @@ test('[HOST-1] [HOST-3] links with parameters, or with an encoded #, lead into t
   }
 });
 
-test('[HOST-3] names that look the same are one room, even if the browser has it under an old spelling', async ({
+test('names that look the same are one room, even if the browser has it under an old spelling', async ({
   cluster,
   server,
 }) => {

@@ -58,7 +58,7 @@ test('the first lesson by keyboard, forwards and back; its question can be faile
   await expect(page.getByRole('checkbox', { name: 'Bee' })).toBeChecked();
   await page.getByRole('button', { name: 'Check' }).press('Enter');
   await expect(verdict).toContainText('Yes: Bee, Dog, and Elk.');
-  await test.step('[DEMO-3] a change of the answer on the ring ends its verdict', async () => {
+  await test.step('a change of the answer on the ring ends its verdict', async () => {
     await page.getByRole('button', { name: /^Bee/ }).press('Enter');
     await expect(verdict).toBeEmpty();
     await page.getByRole('button', { name: /^Bee/ }).press('Enter');
@@ -279,7 +279,7 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await reached(page);
 });
 
-test('[HOST-1] the lessons work without the server, and the node runs on meanwhile', async ({ page, server }) => {
+test('the lessons work without the server, and the node runs on meanwhile', async ({ page, server }) => {
   const loaded = page.waitForEvent('requestfinished', (request) => isLessons(request.url()));
   await page.goto(server.url);
   await loaded;

@@ -15,7 +15,7 @@ async function expectCells(page: Page, counts: Readonly<Record<string, number>>)
   for (const [state, count] of Object.entries(counts)) await expect(cells(page, state)).toHaveCount(count);
 }
 
-test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', { tag: '@ci' }, async ({ cluster }) => {
+test('a one-way cut is one cell, and a sentence that names both tabs', { tag: '@ci' }, async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const { page } = nth(tabs, 0);
@@ -51,7 +51,7 @@ test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', {
   await expect(viewpoint).toContainText('none: all tabs answer');
 });
 
-test('[MON-3] a healed cut is not shown, even if one of its ends has not answered since', async ({ cluster }) => {
+test('a healed cut is not shown, even if one of its ends has not answered since', async ({ cluster }) => {
   const tabs = [...(await cluster.open(1)), ...(await cluster.open(2, { url: cluster.bare }))];
   await cluster.agreed();
   const { page } = nth(tabs, 0);
@@ -69,7 +69,7 @@ test('[MON-3] a healed cut is not shown, even if one of its ends has not answere
   await expectCells(page, { open: 6 });
 });
 
-test('[MON-3] two tabs in a cut see different rooms, and tabs behind the cut stay unknown', async ({ cluster }) => {
+test('two tabs in a cut see different rooms, and tabs behind the cut stay unknown', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const alone = nth(tabs, 0);

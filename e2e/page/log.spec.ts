@@ -34,7 +34,7 @@ const drawnWithin = (page: Page, looks: number): Promise<number> =>
     looks,
   );
 
-test('[MON-2] puts are in the log and in the chart; the log is filtered, paused and exported', { tag: '@ci' }, async ({
+test('puts are in the log and in the chart; the log is filtered, paused and exported', { tag: '@ci' }, async ({
   cluster,
 }) => {
   const tabs = await cluster.open(2);
@@ -87,7 +87,7 @@ test('[MON-2] puts are in the log and in the chart; the log is filtered, paused 
   await expect(page.getByTestId('ring-sentence')).toContainText('notes/two');
 });
 
-test('[MON-2] the log shows reads and saves, but not the watches of other tabs', async ({ cluster }) => {
+test('the log shows reads and saves, but not the watches of other tabs', async ({ cluster }) => {
   const tab = nth(await cluster.open(2), 0);
   await cluster.agreed();
   const { page } = tab;

@@ -1,4 +1,4 @@
-/** The page without its server, and a newer build of it ([HOST-1]). */
+/** The page without its server, and a newer build of it. */
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ const add = (page: Page, product: string) => page.getByRole('button', { name: `A
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
 const idOf = (page: Page) => page.evaluate(() => globalThis.tabring.view().self.id);
 
-test('[HOST-1] a page that is reloaded without its server is the same node with its cart, and works on', async ({
+test('a page that is reloaded without its server is the same node with its cart, and works on', async ({
   browser,
   page,
   server,
@@ -60,7 +60,7 @@ test('[HOST-1] a page that is reloaded without its server is the same node with 
   }
 });
 
-test('[HOST-1] without its server, a tab that is alone calls its empty cart empty', async ({ page, server }) => {
+test('without its server, a tab that is alone calls its empty cart empty', async ({ page, server }) => {
   await page.goto(server.url);
   await expect(page.getByTestId('simulated')).toBeVisible();
   expect(await isKept(page)).toBe(true);
@@ -87,10 +87,7 @@ async function newerBuild(): Promise<string> {
   return folder;
 }
 
-test('[HOST-1] a newer build waits until the user asks for it, and the other tabs keep theirs', async ({
-  context,
-  server,
-}) => {
+test('a newer build waits until the user asks for it, and the other tabs keep theirs', async ({ context, server }) => {
   const mark = (page: Page) => page.locator('meta[name=build]');
   const page = await context.newPage();
   const other = await context.newPage();

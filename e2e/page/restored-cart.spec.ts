@@ -34,7 +34,7 @@ async function saveRoom(page: Page): Promise<() => Promise<void>> {
   };
 }
 
-test('[DEMO-1] each shop shows a restored cart, and the next click keeps it', async ({ cluster }) => {
+test('each shop shows a restored cart, and the next click keeps it', async ({ cluster }) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
   const pages = tabs.map(({ page }) => page);
@@ -50,10 +50,7 @@ test('[DEMO-1] each shop shows a restored cart, and the next click keeps it', as
   await expectCarts(pages, 'honey milk');
 });
 
-test('[DEMO-1] [DEMO-3] among helpers, a line names all who added it, and a restore holds when they leave', async ({
-  page,
-  server,
-}) => {
+test('among helpers, a line names all who added it, and a restore holds when they leave', async ({ page, server }) => {
   await page.goto(server.url);
   await expect(page.getByTestId('line-loaf')).toContainText('added by Helper 2');
   await press(page, 'Add Honey');
@@ -70,9 +67,7 @@ test('[DEMO-1] [DEMO-3] among helpers, a line names all who added it, and a rest
   await expectCarts([page], 'honey milk');
 });
 
-test('[DEMO-2] [INSP-18] without a shop in view the siblings stay, and Enter twice keeps one of them', async ({
-  cluster,
-}) => {
+test('without a shop in view the siblings stay, and Enter twice keeps one of them', async ({ cluster }) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
   const pages = tabs.map(({ page }) => page);

@@ -366,7 +366,7 @@ test('the ring shows the write of the receipt, even if another tab has written s
   await expect(steps.first()).toContainText('This tab saves cart/main');
 });
 
-test('[MON-2] a write is shown step by step as its nodes have traced it, and then nothing moves', {
+test('a write is shown step by step as its nodes have traced it, and then nothing moves', {
   tag: '@ci',
 }, async ({ cluster }) => {
   const tabs = await cluster.open(5);

@@ -44,7 +44,7 @@ test('[FILE-1] the page saves a room to a file, and merges a file into a room', 
   await other.context().close();
 });
 
-test('[FILE-5] the page shows what a backup would restore, and restores the keys of a prefix', async ({ cluster }) => {
+test('the page shows what a backup would restore, and restores the keys of a prefix', async ({ cluster }) => {
   const { page } = nth(await cluster.open(1), 0);
   await page.evaluate(async () => {
     for (const key of ['list/deleted', 'list/overwritten', 'note', 'same']) await tabring.put(key, 'good');

@@ -38,7 +38,7 @@ function stall(): void {
   while (Date.now() < end);
 }
 
-test(`[CUT-1] eight tabs: nothing crosses a cut, and nothing is missing after it (seed ${seed}) @alone`, async ({
+test(`eight tabs: nothing crosses a cut, and nothing is missing after it (seed ${seed}) @alone`, async ({
   cluster,
 }) => {
   test.setTimeout(600_000);

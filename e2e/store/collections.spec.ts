@@ -32,7 +32,7 @@ async function roomWith(ring: TabRing, room: string, items: ReturnType<typeof it
   return { member, visitor, reload };
 }
 
-test('[COLL-2] a visitor that is reloaded offline has its 30 items, and its edits arrive later', async ({ ring }) => {
+test('a visitor that is reloaded offline has its 30 items, and its edits arrive later', async ({ ring }) => {
   const { member, visitor, reload } = await roomWith(ring, 'offline', itemsOf(30));
   expect(await reload('offline')).toBe(30);
   await visitor.evaluate(() =>
@@ -54,7 +54,7 @@ test('[COLL-2] a visitor that is reloaded offline has its 30 items, and its edit
   for (const page of [member, visitor]) await expect.poll(itemsIn(page)).toEqual(expected(11));
 });
 
-test('[COLL-2] a tab brings back nothing that was deleted while it was away', async ({ ring }) => {
+test('a tab brings back nothing that was deleted while it was away', async ({ ring }) => {
   const { member, visitor, reload } = await roomWith(ring, 'deleted', itemsOf(3));
   expect(await reload('offline')).toBe(3);
   await member.evaluate(() => Promise.all([todoList.delete('1'), todoList.delete('2')]));

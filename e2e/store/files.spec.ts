@@ -39,9 +39,7 @@ async function runs(page: Page, url: string): Promise<boolean> {
   return page.evaluate(() => localStorage.getItem('ran') !== null);
 }
 
-test('[BLOB-7] an HTML or SVG file does not run in the origin of the page, and an SVG image shows', async ({
-  page,
-}) => {
+test('an HTML or SVG file does not run in the origin of the page, and an SVG image shows', async ({ page }) => {
   const bundle = await bundleOf(fileURLToPath(new URL('../support/files-page.ts', import.meta.url)));
   await using server = createServer(({ url = '' }, response) => {
     response.writeHead(200, { 'content-type': bundle.has(url) ? 'text/javascript' : 'text/html', connection: 'close' });

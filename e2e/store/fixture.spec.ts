@@ -155,7 +155,7 @@ test.describe('without a keeper', () => {
       await expect(call()).rejects.toThrow('tab 1 and tab 2 are in different rooms');
   });
 
-  test('[CUT-1] no data leaves a frozen or closed tab of the same profile', async ({ ring, url }) => {
+  test('no data leaves a frozen or closed tab of the same profile', async ({ ring, url }) => {
     const [ada] = await ring.open(1, { url });
     const ben = await ring.openIn(ada.page.context(), { url: ada.page.url() });
     await ring.agreed();
@@ -214,7 +214,7 @@ test.describe('without a keeper', () => {
 test.describe('at the limit of new rooms', () => {
   test.use({ roomsPerHour: 1 });
 
-  test('[WAIT-1] a wait that fails names the limit', async ({ ring, url }) => {
+  test('a wait that fails names the limit', async ({ ring, url }) => {
     const [ada] = await ring.open(1, { url });
     await add(ada, 'tea');
     await ring.synced(ada);

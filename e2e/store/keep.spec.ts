@@ -38,7 +38,7 @@ const copied = (tab: Tab, keys: readonly string[]): Promise<void> =>
     }
   }).toPass();
 
-test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', async ({ cluster }) => {
+test('tabs and a kept node are killed in turn, and nothing is lost', async ({ cluster }) => {
   const data = await mkdtemp(join(tmpdir(), 'tabring-'));
   const values = async (tab: Tab, keys: readonly string[]) => (await tab.getAll(keys)).map(({ values }) => values);
   const write = (tab: Tab, keys: readonly string[]) => tab.putAll(keys.map((key) => [key, key]));

@@ -27,7 +27,7 @@ const setQuota = async (context: BrowserContext, page: Page, origin: string, quo
   await session.send('Storage.overrideQuotaForOrigin', { origin, ...(quotaSize && { quotaSize }) });
 };
 
-test('[STO-5] the page asks the browser to keep what it stores when somebody presses for that, and shows its answer', async ({
+test('the page asks the browser to keep what it stores when somebody presses for that, and shows its answer', async ({
   cluster,
 }) => {
   const [tab] = await cluster.open(1, { url: cluster.shop });
@@ -54,7 +54,7 @@ test('[STO-5] the page asks the browser to keep what it stores when somebody pre
   expect([await codesOf(tab), (await tab.view()).storage?.persisted]).toEqual([[], true]);
 });
 
-test('[STO-5] a device that is nearly full is an alarm before a write is refused, until there is space', async ({
+test('a device that is nearly full is an alarm before a write is refused, until there is space', async ({
   cluster,
   server,
   startDevice,

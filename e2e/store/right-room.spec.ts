@@ -44,7 +44,7 @@ async function hurry(stops: Stop[]): Promise<void> {
   }
 }
 
-test(`[BIND-9] each edit is in its own room or has failed, through switches, fetches, outages and reloads (seed ${seed})`, async ({
+test(`each edit is in its own room or has failed, through switches, fetches, outages and reloads (seed ${seed})`, async ({
   site,
   ring,
 }) => {
@@ -114,10 +114,7 @@ test(`[BIND-9] each edit is in its own room or has failed, through switches, fet
   }
 });
 
-test('[INV-2] [ID-9] a tab keeps its room at a link within the page, and forgets it at a logout', async ({
-  site,
-  ring,
-}) => {
+test('a tab keeps its room at a link within the page, and forgets it at a logout', async ({ site, ring }) => {
   const device = await ring.newContext();
   const page = await visit(device, site.url);
   const link = page.url();

@@ -49,7 +49,7 @@ const traces = (page: Page): Promise<string[]> =>
     );
   });
 
-test('[ID-9] [ID-10] a room is erased offline, with open and closed tabs and former secrets, and another room stays', async ({
+test('a room is erased offline, with open and closed tabs and former secrets, and another room stays', async ({
   cluster,
   server,
 }) => {
@@ -84,10 +84,7 @@ test('[ID-9] [ID-10] a room is erased offline, with open and closed tabs and for
   for (const page of [first, second]) await expect.poll(() => traces(page)).toEqual([]);
 });
 
-test('[INV-2] [INV-4] a page without secrets in its address lists its rooms, and returns to each', async ({
-  cluster,
-  server,
-}) => {
+test('a page without secrets in its address lists its rooms, and returns to each', async ({ cluster, server }) => {
   const device = await cluster.newContext();
   const home = `${server.url}/invited.html?hidden`;
   const first = await visit(device, home);
@@ -111,7 +108,7 @@ test('[INV-2] [INV-4] a page without secrets in its address lists its rooms, and
   }
 });
 
-test('[ID-9] a tab that is frozen during an erasure leaves nothing when it wakes', async ({ cluster, server }) => {
+test('a tab that is frozen during an erasure leaves nothing when it wakes', async ({ cluster, server }) => {
   const device = await cluster.newContext();
   const first = await visit(device, `${server.url}/invited.html`);
   const frozen = await visit(device, first.url());
@@ -124,7 +121,7 @@ test('[ID-9] a tab that is frozen during an erasure leaves nothing when it wakes
   expect(await alarms(frozen)).toContain('erased');
 });
 
-test('[ID-9] the writes of a closed tab do not count once an open tab has synced them', async ({ cluster, server }) => {
+test('the writes of a closed tab do not count once an open tab has synced them', async ({ cluster, server }) => {
   const [anns, bens] = [await cluster.newContext(), await cluster.newContext()];
   const ann = await visit(anns, `${server.url}/invited.html`);
   await ann.evaluate(() => tabring.configure({ heirAfterMs: 3_600_000 }));
@@ -208,10 +205,7 @@ test('[KEEP-20] [SEC-20] [XFER-11] an old bookmark says so, and its writes come 
   }
 });
 
-test('[INV-7] the options from before a logout open the room no more, unlike its invitation', async ({
-  cluster,
-  server,
-}) => {
+test('the options from before a logout open the room no more, unlike its invitation', async ({ cluster, server }) => {
   const device = await cluster.newContext();
   const first = await visit(device, `${server.url}/invited.html`);
   const link = first.url();
@@ -230,7 +224,7 @@ test('[INV-7] the options from before a logout open the room no more, unlike its
   expect(await rooms(first)).toHaveLength(1);
 });
 
-test('[INV-8] after a logout, the user is asked if her invitation passes a login page that reloads', async ({
+test('after a logout, the user is asked if her invitation passes a login page that reloads', async ({
   cluster,
   server,
 }) => {

@@ -136,7 +136,7 @@ test('[SIG-3] a server that does not know the page’s origin is not reported as
   }
 });
 
-test('[API-4] a database that never answers is named as the cause, and is tried again', async ({ cluster }) => {
+test('a database that never answers is named as the cause, and is tried again', async ({ cluster }) => {
   const context = await cluster.newContext({
     scripts: [
       () => {
@@ -160,7 +160,7 @@ test('[API-4] a database that never answers is named as the cause, and is tried 
   await cluster.adopt(page);
 });
 
-test('[API-4] a worker that never starts does not stop the clock', async ({ cluster }) => {
+test('a worker that never starts does not stop the clock', async ({ cluster }) => {
   const scripts = [
     () => {
       globalThis.Worker = class extends EventTarget {

@@ -166,7 +166,7 @@ test('[SYNC-2] [SYNC-5] the writes of two tabs are unsynced until another browse
 });
 
 test(
-  '[SIG-32] a host without a signaling server is named, but not one whose server is away',
+  'a host without a signaling server is named, but not one whose server is away',
   { tag: '@all' },
   async ({ context, files, html }, info) => {
     const named =

@@ -58,7 +58,7 @@ async function expectText(tabs: readonly RingTab[], text: string): Promise<void>
   for (const { page } of tabs) await expect.poll(() => page.evaluate(() => editors.texts())).toEqual([text, text]);
 }
 
-test('[YJS-1] [YJS-8] two editors work through a partition, an offline reload, and a keeper while all tabs are closed', async ({
+test('[YJS-1] two editors work through a partition, an offline reload, and a keeper while all tabs are closed', async ({
   ring,
 }) => {
   test.setTimeout(300_000);

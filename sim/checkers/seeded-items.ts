@@ -2,7 +2,7 @@
  * The seeded items that tabs show at rest, judged by the checker's own record of which edits each put has seen.
  * - [COLL-14] An item is there if an edit of it is live, or a seed and no delete.
  * - [COLL-15] A set has the elements with an addition that no removal has seen.
- * - [COLL-16] An undo replaces no patch of another tab, and a counter is the sum of its increments, with those of undo.
+ * - [COLL-6] [COLL-7] An undo replaces no patch of another tab, and a counter is the sum of its increments, with those of undo.
  */
 import type { CollectionTab, ItemEdit, TabListener } from '../load/collection-tab.ts';
 import { prefix } from '../load/collection-tab.ts';
@@ -70,12 +70,12 @@ export class SeededItemsChecker implements Observer, TabListener {
     const elements = elementsAfter(all);
     if (`${[fields.tags].flat().sort()}` !== `${elements}`) report('COLL-15', `its set should have ${elements}`);
     const sum = all.reduce((total, { edit }) => total + (edit.kind === 'increment' ? edit.by : 0), 0);
-    if (fields.likes !== sum) report('COLL-16', `its increments add up to ${sum}`);
+    if (fields.likes !== sum) report('COLL-7', `its increments add up to ${sum}`);
     const titles = titlesAfter(all);
     const shown = [fields.title, ...(tab.conflicts(id).get('title') ?? [])];
     const hasAll = titles.includes(fields.title) && titles.every((title) => shown.includes(title));
     if (titles.length > 0 && titles.length < valuesOfField && !hasAll)
-      report('COLL-16', `its last titles are ${titles}`);
+      report('COLL-6', `its last titles are ${titles}`);
     this.#world.mark('seeded item judged');
   }
 }

@@ -13,7 +13,7 @@ export interface Item {
   tags?: string[];
 }
 
-/** In ms. An opening may wait a second for the list ([COLL-36]). Calls on a list that is loading begin after that, so that both builds have the same items. */
+/** In ms. An opening may wait a second for the list. Calls on a list that is loading begin after that, so that both builds have the same items. */
 const firstLoadMs = 1100;
 
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

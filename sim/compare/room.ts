@@ -84,7 +84,7 @@ export class Room {
     );
   }
 
-  /** Loads the lists of Ada's background work, so that their opening takes no time on either build ([COLL-36]). */
+  /** Loads the lists of Ada's background work, so that their opening takes no time on either build. */
   async loadLists(): Promise<void> {
     const { tab, store } = await this.app('Ada');
     const wanted = [

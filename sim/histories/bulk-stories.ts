@@ -14,7 +14,7 @@ async function listsOf({ tab, store }: Page) {
 }
 
 export const bulkStories: Readonly<Record<string, Story>> = {
-  '[COLL-33] items that move to another list are in one of both, whenever the page ends': kept(async (world) => {
+  'items that move to another list are in one of both, whenever the page ends': kept(async (world) => {
     const device = await world.found();
     device.connection.state = 'offline';
     let page = await world.open(device);

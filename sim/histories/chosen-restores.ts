@@ -1,9 +1,9 @@
 /**
  * Members restore parts of two backups: alone, at once, or while one is offline.
  *
- *   `invented`   each restored thing is as in a backup that a member has chosen, and a photo is stored once ([BACK-2] to [BACK-4], [BACK-7]).
- *                If another member corrects a word meanwhile, each editor offers that version, and can go back to it ([BACK-10], [BACK-11])
- *   `unchosen`   the preview lists just what differs, and all that no member has chosen stays as it was ([BACK-8])
+ *   `invented`   each restored thing is as in a backup that a member has chosen, and a photo is stored once ([BACK-3], [BACK-7]).
+ *                If another member corrects a word meanwhile, each editor offers that version, and can go back to it ([BACK-10])
+ *   `unchosen`   the preview lists just what differs, and all that no member has chosen stays as it was
  */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';

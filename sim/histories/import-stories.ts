@@ -104,7 +104,7 @@ export const importStories: Readonly<Record<string, Story>> = {
     },
   ),
 
-  '[OVR-1] [COLL-33] the deletes of many moved items reach the keeper after their copies': kept(async (world) => {
+  '[OVR-1] the deletes of many moved items reach the keeper after their copies': kept(async (world) => {
     const page = await world.open(await world.found(world.addDevice(slow)));
     const list = await listOf(page);
     const archive = (await page.tab.do(() => openCollection(page.store, 'old/'))) ?? assert.fail('the tab has ended');

@@ -94,7 +94,7 @@ export const retryStories: Readonly<Record<string, Story>> = {
     assert.notEqual(ada.tab.address, before);
   }),
 
-  '[KEEP-34] the status counts the keys of a sleeping room while its keeper refuses the record': kept(async (world) => {
+  'the status counts the keys of a sleeping room while its keeper refuses the record': kept(async (world) => {
     const { server } = world;
     const listed = () => listingOf(new KeeperFolder(server.folder)).rooms[0];
     const ada = await world.open(await world.found());
@@ -134,7 +134,7 @@ export const retryStories: Readonly<Record<string, Story>> = {
     },
   ),
 
-  '[RETRY-1] [SYNC-9] an idle tab in a full room tries a few keys in ten minutes, and goes on saying why': kept(
+  '[RETRY-1] an idle tab in a full room tries a few keys in ten minutes, and goes on saying why': kept(
     async (world) => {
       // The end of a probation would change the ring, and so wake the room.
       const { ada, bo } = await fullRoom(world, { join: 'now' });
@@ -154,17 +154,15 @@ export const retryStories: Readonly<Record<string, Story>> = {
     },
   ),
 
-  '[RETRY-3] [RETRY-5] a room sleeps while a shown photo is missing, which shows when its phone returns': kept(
-    async (world) => {
-      const tablet = await world.open(await world.found());
-      const { device, photo } = await abandonUpload(world);
-      const photos = showPhotos(tablet);
-      await expectSleep(world);
-      assert.equal(Object(photos.get(photo.name)?.error).reason, 'unreachable');
-      await world.synced(await world.open(device));
-      assert.ok(await until(() => photos.get(photo.name)?.url !== undefined, 5000));
-    },
-  ),
+  '[RETRY-5] a room sleeps while a shown photo is missing, which shows when its phone returns': kept(async (world) => {
+    const tablet = await world.open(await world.found());
+    const { device, photo } = await abandonUpload(world);
+    const photos = showPhotos(tablet);
+    await expectSleep(world);
+    assert.equal(Object(photos.get(photo.name)?.error).reason, 'unreachable');
+    await world.synced(await world.open(device));
+    assert.ok(await until(() => photos.get(photo.name)?.url !== undefined, 5000));
+  }),
 
   '[RETRY-5] a full room sleeps with a group of tabs, which miss a photo and have refused values': kept(
     async (world) => {
@@ -184,28 +182,24 @@ export const retryStories: Readonly<Record<string, Story>> = {
     },
   ),
 
-  '[RETRY-3] a room sleeps while a held photo is missing, which is fetched when its phone returns': kept(
-    async (world) => {
-      const tablet = await world.open(await world.found());
-      const { device, photo } = await abandonUpload(world);
-      const hold = async () => photo.file && openFiles(tablet.store).hold(photo.file);
-      await tablet.tab.do(() => assert.rejects(hold, { reason: 'unreachable' }));
-      await expectSleep(world);
-      await world.synced(await world.open(device));
-      assert.ok(await until(async () => (await copiesOf(tablet, photo)).some(({ isHere }) => isHere), 5000));
-    },
-  ),
+  'a room sleeps while a held photo is missing, which is fetched when its phone returns': kept(async (world) => {
+    const tablet = await world.open(await world.found());
+    const { device, photo } = await abandonUpload(world);
+    const hold = async () => photo.file && openFiles(tablet.store).hold(photo.file);
+    await tablet.tab.do(() => assert.rejects(hold, { reason: 'unreachable' }));
+    await expectSleep(world);
+    await world.synced(await world.open(device));
+    assert.ok(await until(async () => (await copiesOf(tablet, photo)).some(({ isHere }) => isHere), 5000));
+  }),
 
-  '[RETRY-3] a room sleeps while a shown key cannot be decoded, which shows when it is replaced': kept(
-    async (world) => {
-      const [ada, bo] = [await world.open(await world.found()), await world.open(world.addDevice())];
-      const receipt = await bo.tab.do(() => bo.store.bytes.put('key', Uint8Array.of(123)));
-      const states: string[] = [];
-      ada.tab.call(() => listenToKey(ada.store, 'key', ({ state }) => states.push(state)));
-      await expectSleep(world);
-      assert.equal(states.at(-1), 'failed');
-      await bo.tab.do(() => receipt && bo.store.put('key', 1, { context: receipt.context }));
-      assert.ok(await until(() => states.at(-1) === 'ready', 2000));
-    },
-  ),
+  'a room sleeps while a shown key cannot be decoded, which shows when it is replaced': kept(async (world) => {
+    const [ada, bo] = [await world.open(await world.found()), await world.open(world.addDevice())];
+    const receipt = await bo.tab.do(() => bo.store.bytes.put('key', Uint8Array.of(123)));
+    const states: string[] = [];
+    ada.tab.call(() => listenToKey(ada.store, 'key', ({ state }) => states.push(state)));
+    await expectSleep(world);
+    assert.equal(states.at(-1), 'failed');
+    await bo.tab.do(() => receipt && bo.store.put('key', 1, { context: receipt.context }));
+    assert.ok(await until(() => states.at(-1) === 'ready', 2000));
+  }),
 };

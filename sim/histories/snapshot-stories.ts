@@ -84,7 +84,7 @@ export const snapshotStories: Readonly<Record<string, Story>> = {
     undoMishap({ world, random: new SeededRandom(1) }, 1000),
   ),
 
-  '[DAY-4] on a slow connection, a snapshot comes with progress, and only a lacking photo travels': afterWipe(
+  'on a slow connection, a snapshot comes with progress, and only a lacking photo travels': afterWipe(
     async (world, ada, ben) => {
       const down = 0.2;
       const photoMs = (((photoBytes * 4) / 3) * 8) / (1000 * down);
@@ -102,7 +102,7 @@ export const snapshotStories: Readonly<Record<string, Story>> = {
     },
   ),
 
-  '[DAY-4] a restore goes on when the server is back, and says so if it stays away': afterWipe(async (world, ada) => {
+  'a restore goes on when the server is back, and says so if it stays away': afterWipe(async (world, ada) => {
     const page = await world.open(world.addDevice({ up: 1, down: 0.3, roundTripMs: 100 }));
     const restoring = page.tab.do(() => goBack(page));
     await sleep(8000);
@@ -116,7 +116,7 @@ export const snapshotStories: Readonly<Record<string, Story>> = {
     await page.tab.do(() => assert.rejects(listDays(page.store), { reason: 'unreachable' }));
   }),
 
-  '[DAY-4] [DAY-5] after a revocation, members get the snapshots, and the lost phone gets none': afterWipe(
+  '[DAY-5] after a revocation, members get the snapshots, and the lost phone gets none': afterWipe(
     async (world, ada, ben) => {
       world.retire(ben);
       const lost = await world.open(ben);
@@ -176,7 +176,7 @@ export const snapshotStories: Readonly<Record<string, Story>> = {
     await act(world, ada, ({ store }) => assert.rejects(fetchDay(store, { id: 'old', at: 0, bytes: 0 }), /no longer/));
   }),
 
-  '[DAY-4] without the option, a room has no snapshots': kept(async (world) => {
+  'without the option, a room has no snapshots': kept(async (world) => {
     await act(world, await world.found(), async ({ store }) => assert.deepEqual(await listDays(store), []));
   }),
 };

@@ -76,24 +76,22 @@ export const stories: Readonly<Record<string, Story>> = {
     await auditDevice(world, page.tab.device);
   }),
 
-  '[SYNC-17] [ID-9] the keeper gets from a reader what it has missed, though the author never returns': kept(
-    async (world) => {
-      const [author, reader] = [await world.open(await world.found()), await world.open(world.addDevice())];
-      await reader.add();
-      await sleep(15_000);
-      await world.server.stop();
-      const [photo] = await Promise.all([author.addPhoto(photoBytes), author.type()]);
-      await sleep(10_000);
-      assert.ok(await reader.openPhoto(photo));
-      await sleep(2 * storedAfterMs);
-      await world.pass(1);
-      world.retire(author.tab.device);
-      const empty = world.newTab(reader.tab.device);
-      await empty.do(() => assert.rejects(eraseRoom(reader.options), /keeper may lack/));
-      await empty.close();
-      await reunion(world);
-    },
-  ),
+  '[SYNC-17] the keeper gets from a reader what it has missed, though the author never returns': kept(async (world) => {
+    const [author, reader] = [await world.open(await world.found()), await world.open(world.addDevice())];
+    await reader.add();
+    await sleep(15_000);
+    await world.server.stop();
+    const [photo] = await Promise.all([author.addPhoto(photoBytes), author.type()]);
+    await sleep(10_000);
+    assert.ok(await reader.openPhoto(photo));
+    await sleep(2 * storedAfterMs);
+    await world.pass(1);
+    world.retire(author.tab.device);
+    const empty = world.newTab(reader.tab.device);
+    await empty.do(() => assert.rejects(eraseRoom(reader.options), /keeper may lack/));
+    await empty.close();
+    await reunion(world);
+  }),
 
   '[BLOB-11] the next visit ends an upload to the keeper': kept(interruptedUpload),
   '[BLOB-11] the next visit ends an upload to another device': unkept(interruptedUpload),
@@ -106,7 +104,7 @@ export const stories: Readonly<Record<string, Story>> = {
     assert.ok(bystander.tab.device.indexedDB.bytes < photoBytes / 10);
   }),
 
-  '[SYNC-15] a photo is not called saved before the disk has it': kept(async (world) => {
+  'a photo is not called saved before the disk has it': kept(async (world) => {
     const device = await world.found();
     for (let steps = 1; steps < 100; steps *= 2) {
       const page = await world.open(device);
@@ -214,7 +212,7 @@ export const stories: Readonly<Record<string, Story>> = {
     await reunion(world);
   }),
 
-  '[ID-9] a log-out empties the device, and the room keeps its edits': kept(async (world) => {
+  'a log-out empties the device, and the room keeps its edits': kept(async (world) => {
     const device = await world.found();
     await world.visit(device, async (page) => {
       await uploadPhoto(world, page);

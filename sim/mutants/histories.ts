@@ -16,7 +16,7 @@ export const histories: readonly Mutant[] = [
     replace: 'true',
     inHistories: {
       check: 'stays-awake',
-      story: '[RETRY-3] [RETRY-5] a room sleeps while a shown photo is missing, which shows when its phone returns',
+      story: '[RETRY-5] a room sleeps while a shown photo is missing, which shows when its phone returns',
     },
   },
   {
@@ -51,7 +51,7 @@ export const histories: readonly Mutant[] = [
     replace: 'false',
     inHistories: {
       check: 'photo-stays-away',
-      story: '[SYNC-17] [ID-9] the keeper gets from a reader what it has missed, though the author never returns',
+      story: '[SYNC-17] the keeper gets from a reader what it has missed, though the author never returns',
     },
   },
   {

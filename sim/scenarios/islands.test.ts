@@ -19,7 +19,7 @@ test('[PUT-12] [GET-1] one copy is not enough for a tab that sees others and has
   expect(cluster.read(first, 'key').toSorted()).toEqual(['alone in the room', 'on an island']);
 });
 
-test('[MON-1] the alarm `isolated` lasts until any node can be reached, even a visitor', () => {
+test('the alarm `isolated` lasts until any node can be reached, even a visitor', () => {
   const cluster = new Cluster(2, { join: 'auto', replication: { n: 1, r: 1, w: 1 } });
   const [host, other] = [cluster.host(0), cluster.host(1)];
   const isAlone = (): boolean => cluster.view(host).alarms.some(({ code }) => code === 'isolated');

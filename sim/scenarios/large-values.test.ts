@@ -53,7 +53,7 @@ describe('a long value', () => {
     expect(cluster.sends('loaded', since).filter(({ from, to }) => from !== to)).toEqual([]);
   });
 
-  test('[MON-4] is in an inspection with values', () => {
+  test('is in an inspection with values', () => {
     const { cluster, owners, outsider } = onDisk(100_000);
     const reply = cluster.answer(outsider, { kind: 'inspect', key: 'cart', values: true });
     const replicas = reply.kind === 'inspect' ? reply.replicas : [];

@@ -55,13 +55,13 @@ export interface StoreOptions<T> {
   app?: string;
   /**
    * The URL of the signaling server ([SIG-1]): `ws(s)://`, `http(s)://`, or relative to the page. Default: the address in the page's
-   * `<meta name="tabring-signaling">`, else the root of the page's own server ([SIG-45]). Stored data of a room
+   * `<meta name="tabring-signaling">`, else the root of the page's own server. Stored data of a room
    * without a secret belongs to this host and path: with another address, the tab is a new node.
    *
    * With `false`, the store contacts no server, and the room has the tabs of this browser profile alone ([SIG-30]). If the page later
    * opens that room with a server, its data joins the room there ([SIG-30]).
    *
-   * If the address has a token that expires, pass a function. The store calls it before each new socket ([SIG-43]).
+   * If the address has a token that expires, pass a function. The store calls it before each new socket.
    */
   signaling?: string | URL | false | SignalingFunction;
   /**
@@ -73,7 +73,7 @@ export interface StoreOptions<T> {
   secret?: string;
   /**
    * Default false: `openStore` rejects with a TypeError if `secret` is there but undefined, or is left out although the room's name
-   * begins with ~. With true, it opens the public room of that name ([SEC-40]).
+   * begins with ~. With true, it opens the public room of that name.
    */
   allowPublic?: boolean;
   /** Called with the new secret after a tab has replaced it ([SEC-3]). Keep it for the next `openStore`. */
@@ -85,7 +85,7 @@ export interface StoreOptions<T> {
   invited?: boolean;
   /**
    * Default false. With true, each call that would change the room's keys, settings, members, invitation or keeper rejects with a TypeError. Other
-   * tabs do not see this tab's presence, and the option `keep` has no effect. The node still stores and passes on the room's data. `pageInvitation` sets it for a room with too little protection ([INV-5]).
+   * tabs do not see this tab's presence, and the option `keep` has no effect. The node still stores and passes on the room's data. `pageInvitation` sets it for a room with too little protection.
    */
   readOnly?: boolean;
   /**
@@ -113,7 +113,7 @@ export interface StoreOptions<T> {
    * the keeper needs a token, pass that, or a function that gets one for each request. `openSync` says how it goes.
    *
    * 'auto' is like true if the server has a keeper, but asks only at the room's first write. Without a keeper, other devices make a write synced.
-   * Default: 'auto' with a secret of `createSealedSecret()` that hides names ([SEAL-10]), else false.
+   * Default: 'auto' with a secret of `createSealedSecret()` that hides names, else false.
    */
   keep?: boolean | 'auto' | (string & {}) | (() => string | undefined | Promise<string | undefined>) | undefined;
   /** How values become bytes; default: values are bytes. `json<T>()` is a codec for JSON. */
@@ -127,7 +127,7 @@ export interface StoreOptions<T> {
   underQuorum?: 'accept' | 'reject';
   /**
    * STUN and TURN servers; default: those that the signaling server names. A hosted service's JSON reply `{ iceServers }` is taken as
-   * it is. A function's answer is used for a minute. If it fails, the node uses its last answer and the signaling server's ([NET-16]).
+   * it is. A function's answer is used for a minute. If it fails, the node uses its last answer and the signaling server's.
    */
   iceServers?: IceServer[] | (() => IceServer[] | Promise<IceServer[]>);
   /** 'relay' connects by TURN servers alone, so that tabs do not learn each other's addresses; default 'all'. */
@@ -264,15 +264,15 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   putCopy(key: string, copy: KeyCopy, options?: RequestOptions & { w?: number }): Promise<Receipt>;
   /**
    * Deletes the versions that the `context` has seen. Without a context it reads the key first, from `r` owners. Versions written at the same time
-   * elsewhere survive ([DEL-4], [DEL-1]), and so do this store's later writes ([DEL-13]).
+   * elsewhere survive ([DEL-4], [DEL-1]), and so do this store's later writes.
    *
    * Rejects like `put`, and with an UnreachableError if that read finds nothing and is `under`, as when the tab is offline ([DEL-4]).
    */
   delete(key: string, options?: RequestOptions & { context?: Context; r?: number; w?: number }): Promise<Receipt>;
   /**
    * Reads a key, passes all its versions to `change`, and puts the result in their place. For a new key the list is empty. Updates of
-   * one key, and its deletes without a context, run in call order ([API-31]). If other tabs add 20 MiB of siblings meanwhile, it reads again
-   * and calls `change` again ([VER-25]).
+   * one key, and its deletes without a context, run in call order. If other tabs add 20 MiB of siblings meanwhile, it reads again
+   * and calls `change` again.
    *
    * Rejects like `get` and `put`.
    */
@@ -300,7 +300,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   readonly bytes: ByteStore;
   /** This node's view of itself, the ring, its links and its problems. */
   view(): NodeView;
-  /** The present state of this node, or of one that it is linked to directly, in short ([MON-3]). Rejects with a TimeoutError after 2 s. */
+  /** The present state of this node, or of one that it is linked to directly, in short. Rejects with a TimeoutError after 2 s. */
   ask(node: NodeId): Promise<NodeDigest>;
   /** Which nodes keep a key, and why. */
   explain(key: string): Placement;
@@ -312,14 +312,14 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   /** Yields the keys that this node stores. 'hint': for an owner out of reach. 'extra': until their new owners have them. */
   held(): AsyncIterable<{ key: string; role: 'primary' | 'hint' | 'extra' }>;
   /**
-   * Yields what this node does and hears from now on ([MON-2]). Up to 1,000 events wait for a slow reader, then the oldest are dropped. The
+   * Yields what this node does and hears from now on. Up to 1,000 events wait for a slow reader, then the oldest are dropped. The
    * loop ends with the signal or the store.
    */
   trace(options?: RequestOptions): AsyncIterable<TraceEvent>;
   /** Cuts, pauses and crashes of this node, for tests and demonstrations. */
   readonly faults: FaultInjection;
   /**
-   * Asks the browser not to delete this page's data when space runs short, and resolves with its answer ([STO-5]). Firefox asks the
+   * Asks the browser not to delete this page's data when space runs short, and resolves with its answer. Firefox asks the
    * user, so call it when a button is pressed, not at load. Chromium decides by how the page is used, Safari by whether it is installed. A
    * refusal raises the alarm `storage-evictable`. Resolves with false, without an alarm, if no browser can be asked, as over plain http.
    */
@@ -363,7 +363,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   readonly closed: AbortSignal;
   /**
    * Closes the store. The node stays in the ring, and the next `openStore` of this browser resumes it. It first waits for the writes that
-   * were called before, as long as they are being saved. If none advances for 3 s, they reject with a ClosedError ([API-33]).
+   * were called before, as long as they are being saved. If none advances for 3 s, they reject with a ClosedError.
    */
   close(): Promise<void>;
   /** Listens to an event of `StoreEvents`. */

@@ -121,7 +121,7 @@ describe('json refuses a value that would come back changed:', () => {
     }
   });
 
-  test('[API-1] the error names the value and its place', () => {
+  test('the error names the value and its place', () => {
     expect(() => json<unknown>().encode({ a: [{ when: new Date(0) }] })).toThrow('a Date (at "when")');
   });
 });

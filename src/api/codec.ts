@@ -26,7 +26,7 @@ export function json<T>(): Codec<T> {
   return { encode: encodeJson, decode: decodeJson };
 }
 
-/** Where the work on a value ends, however large the rest of it is ([API-40]). */
+/** Where the work on a value ends, however large the rest of it is. */
 export interface JsonBounds {
   /** A value that is surely longer as JSON is refused with `tooLarge`. The caller checks the exact size of others. */
   readonly bytes: number;

@@ -172,8 +172,8 @@ export class KeepError extends TabringError {
 }
 
 /**
- * A call has deleted nothing, since it might have ended the only copy of some data or of the room's new invitation: `eraseRoom` ([ID-9]),
- * `leave()` ([XFER-6]), or the `close()` of a script without a folder ([HOST-32]). Each takes `{ force: true }`.
+ * A call has deleted nothing, since it might have ended the only copy of some data or of the room's new invitation: `eraseRoom`,
+ * `leave()` ([XFER-6]), or the `close()` of a script without a folder. Each takes `{ force: true }`.
  */
 export class UnsyncedError extends TabringError {
   override readonly name = 'UnsyncedError';

@@ -1,4 +1,4 @@
-/** The error of the page's last opening, for a badge that loads after the event ([API-30]). The elements have their own copy of this module. */
+/** The error of the page's last opening, for a badge that loads after the event. The elements have their own copy of this module. */
 
 const key = Symbol.for('tabring.failed-opening');
 const page: typeof globalThis & { [key]?: unknown } = globalThis;

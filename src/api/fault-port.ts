@@ -13,7 +13,7 @@ export interface CutPeer {
   readonly way?: 'send' | 'receive';
 }
 
-/** A cut that also covers peers that the node has yet to meet ([CUT-2]). */
+/** A cut that also covers peers that the node has yet to meet. */
 export interface CutRule {
   cuts(self: NodeId, peer: CutPeer): boolean;
   /** Either end has called `faults.heal`. If `cuts` still returns true afterwards, the link stays cut. */

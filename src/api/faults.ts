@@ -4,7 +4,7 @@ import type { NodeId } from '../core/ids.ts';
 export interface FaultInjection {
   /**
    * Drops all messages to and from these nodes, also relayed ones, until `heal` is called at either end. If the two have no direct
-   * link, only this end can heal the cut. Tabs of one browser also stop reading each other's databases ([CUT-1]). The cut ends with
+   * link, only this end can heal the cut. Tabs of one browser also stop reading each other's databases. The cut ends with
    * this store. Throws a TypeError for wrong arguments.
    */
   cut(nodes: NodeId[], options?: { direction?: 'both' | 'send' | 'receive' }): void;

@@ -1,4 +1,4 @@
-/** What `pageInvitation` and the elements tell each other about a link that the user has followed ([INV-6]). The elements have their own copy of this module. */
+/** What `pageInvitation` and the elements tell each other about a link that the user has followed. The elements have their own copy of this module. */
 
 const note = 'tabring/followed';
 

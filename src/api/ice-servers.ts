@@ -17,7 +17,7 @@ export function iceServersIn(given: unknown): RTCIceServer[] | undefined {
 
 /**
  * The browser's objection to these servers, which it would raise for each link. Undefined if there is none, also if the browser
- * creates no connection at all: a store opens without one ([NET-31]).
+ * creates no connection at all: a store opens without one.
  */
 export function iceRefusal(iceServers: RTCIceServer[]): string | undefined {
   if (iceServers.length === 0 || !globalThis.RTCPeerConnection) return undefined;

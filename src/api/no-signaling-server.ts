@@ -8,7 +8,7 @@ const waysOut =
 
 const inScripts = 'Pass the address of the server that the tabs use as "signaling", or as --signaling to a command';
 
-/** The host has no signaling server at all, so waiting is no use ([SIG-32]). Applications see a SignalingError. */
+/** The host has no signaling server at all, so waiting is no use. Applications see a SignalingError. */
 export class NoSignalingServer extends SignalingError {
   /** `why`: how that is known. */
   constructor(place: string, why: string, server?: SignalingError['server']) {

@@ -1,7 +1,7 @@
 import type { NodeId } from '../core/ids.ts';
 import type { LinkState } from './ports.ts';
 
-/** The state of a node at one moment, as `store.ask` returns it ([MON-3]). */
+/** The state of a node at one moment, as `store.ask` returns it. */
 export interface NodeDigest {
   node: NodeId;
   /** When the answer arrived here, on the clock of `performance.now()`. */

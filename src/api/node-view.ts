@@ -121,7 +121,7 @@ export interface NodeView {
   heirOf: { node: NodeId; inMs: number }[];
   /**
    * The browser's last estimate of the storage of this page's origin, for all rooms and tabs together. It is made once a minute while
-   * the page is shown ([STO-5]). Undefined before the first estimate, over plain http, and with a storage of your own.
+   * the page is shown. Undefined before the first estimate, over plain http, and with a storage of your own.
    */
   storage:
     | {
@@ -136,7 +136,7 @@ export interface NodeView {
     | undefined;
   /** How many frames from peers were refused, by reason ([NET-3]). */
   rejected: Readonly<Record<string, number>>;
-  /** Present problems ([MON-1]). `message` says the cause and what to do; `since` is the wall time in milliseconds. */
+  /** Present problems. `message` says the cause and what to do; `since` is the wall time in milliseconds. */
   alarms: { code: AlarmCode; message: string; since: number }[];
 }
 

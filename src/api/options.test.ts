@@ -11,13 +11,10 @@ test.each([
   ['singal', 'signal'],
   ['dry_run', 'dryRun'],
   ['replicashon', 'replication'],
-])('[API-1] %s is a typo of %s', (name, meant) => {
+])('%s is a typo of %s', (name, meant) => {
   expect(check(name)).toThrow(`did you mean ${meant}?`);
 });
 
-test.each(['w', 'ttl', 'timeout', 'signaling', 'consistency', ''])(
-  '[API-1] %j is no typo, and gets the list',
-  (name) => {
-    expect(check(name)).toThrow(`options must not have "${name}": leave it out, and pass only ${known.join(', ')}`);
-  },
-);
+test.each(['w', 'ttl', 'timeout', 'signaling', 'consistency', ''])('%j is no typo, and gets the list', (name) => {
+  expect(check(name)).toThrow(`options must not have "${name}": leave it out, and pass only ${known.join(', ')}`);
+});

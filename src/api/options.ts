@@ -1,4 +1,4 @@
-/** Checks the options of public calls. The invariant: a call obeys an option, or refuses it with a TypeError ([API-1]). */
+/** Checks the options of public calls. The invariant: a call obeys an option, or refuses it with a TypeError. */
 
 export const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -45,7 +45,7 @@ function isTypoOf(name: string, known: string): boolean {
 
 /**
  * Whether the object has this member only from `Object.prototype`, of whatever window. A script of the page may have
- * added it there, and it is no option ([API-15]).
+ * added it there, and it is no option.
  */
 function isFromObjectPrototype(given: object, name: string): boolean {
   let holder: object | null = given;
@@ -58,7 +58,7 @@ function isFromObjectPrototype(given: object, name: string): boolean {
 export const optionOf = <O extends object, K extends keyof O & string>(options: O, name: K): O[K] | undefined =>
   isFromObjectPrototype(options, name) ? undefined : options[name];
 
-/** Throws a TypeError if an option that narrows a call is there and undefined: a missing id must not widen the call to everything ([API-32]). */
+/** Throws a TypeError if an option that narrows a call is there and undefined: a missing id must not widen the call to everything. */
 export function checkFilter(call: string, options: unknown, name: string): void {
   if (!isObject(options) || !(name in options) || isFromObjectPrototype(options, name)) return;
   if (Reflect.get(options, name) === undefined)

@@ -66,7 +66,7 @@ export interface TransportPort {
   /** Queues one encoded message; all messages of one turn to one peer travel together ([NET-1]). */
   send(peer: NodeId, message: Uint8Array, lane: Lane): void;
   /**
-   * Says something to the other end of an open link that is none of the core's messages ([MON-3]). It comes once or not at all; a
+   * Says something to the other end of an open link that is none of the core's messages. It comes once or not at all; a
    * build that does not know it leaves it out. Missing where there is no way to.
    */
   sendPayload?(peer: NodeId, payload: Uint8Array): void;
@@ -83,14 +83,14 @@ export interface TransportPort {
   isCrowd?(): boolean;
   /**
    * The transport's present problems, in words. Each is an alarm while it lasts: a signaling server that can be reached refuses this
-   * tab ([SIG-3]), no link opens though other tabs are there ([NET-11]), or the keeper says that the secret was replaced ([KEEP-20]).
+   * tab ([SIG-3]), no link opens though other tabs are there, or the keeper says that the secret was replaced ([KEEP-20]).
    */
   troubles?(): {
     readonly signaling: string | undefined;
     readonly 'no-links': string | undefined;
     readonly 'link-replaced'?: string | undefined;
   };
-  /** For `server` and `movedTo` of the sync state ([SIG-40], [SIG-42]). */
+  /** For `server` and `movedTo` of the sync state. */
   server?(): {
     readonly trouble?: ServerTrouble | undefined;
     readonly movedTo?: string | undefined;
@@ -157,7 +157,7 @@ export interface KeeperLink {
   readonly state: KeeperState;
   /** Asks the keeper to keep the room. Resolves with undefined if the server has not answered. */
   ask(token: string | undefined): Promise<KeeperAnswer | undefined>;
-  /** Asks for a link to the keeper's node, and names that node while the link is open. Missing if the server says that it keeps no snapshots ([DAY-4]). */
+  /** Asks for a link to the keeper's node, and names that node while the link is open. Missing if the server says that it keeps no snapshots. */
   nodeWithDays?(): NodeId | undefined;
 }
 

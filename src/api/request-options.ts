@@ -23,7 +23,7 @@ export type PutEntry<T> = readonly [key: string, value: T, context?: Context];
 export type KeyOutcome<R> = { index: number; key: unknown } & PromiseSettledResult<R>;
 
 /**
- * A call that writes many keys, and begins when it is awaited or looped over ([API-41]). A loop gets each outcome as it comes. `await`
+ * A call that writes many keys, and begins when it is awaited or looped over. A loop gets each outcome as it comes. `await`
  * resolves with all outcomes. If entries fail, it rejects after the last entry with an AggregateError, whose `errors` has their reasons.
  */
 export interface Batch<Outcome>

@@ -1,4 +1,4 @@
-/** The keys in which Tabring describes a room, such as its name. An application meets them only if it asks for their prefix ([NAME-2]). */
+/** The keys in which Tabring describes a room, such as its name. An application meets them only if it asks for their prefix. */
 
 export const roomKeys = 'tabring.room/';
 

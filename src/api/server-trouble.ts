@@ -1,5 +1,5 @@
 /**
- * Why a tab that has a network gets no connection to its server ([SIG-40]).
+ * Why a tab that has a network gets no connection to its server.
  *
  * 'login': a proxy asks for a login, redirects, or shows another page. 'down': a proxy answers, and the server behind it does not, or
  * is busy. 'newer': the server has a newer version of Tabring, so reload the page. 'older': it has an older one, and must be updated.

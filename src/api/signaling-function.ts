@@ -1,4 +1,4 @@
-/** The function that an application may give as `signaling` ([SIG-43]). */
+/** The function that an application may give as `signaling`. */
 import { SignalingError } from './errors.ts';
 
 /** Returns the address of the signaling server, with a valid token. It must always name the same server. */
@@ -27,7 +27,7 @@ const failed = (why: string): SignalingError =>
 /** A host without a scheme, such as `shop.example`, would be taken for a file of the page's folder. */
 const bareHost = /^[\w-]+(\.[\w-]+)+(:\d+)?([/?#]|$)/;
 
-/** The ws: or wss: form of a URL that may be relative to the page or worker ([SIG-45]). Undefined if it names no server. */
+/** The ws: or wss: form of a URL that may be relative to the page or worker. Undefined if it names no server. */
 export function socketAddressOf(given: unknown): URL | undefined {
   const text = String(given).trim();
   const isRelative = typeof given === 'string' && text !== '' && !bareHost.test(text);

@@ -1,4 +1,4 @@
-/** The alarm `slow` has several causes. Its message tells a stalled disk from the others ([STO-42]). */
+/** The alarm `slow` has several causes. Its message tells a stalled disk from the others. */
 
 export const slowDiskMessage =
   'This device’s disk is not responding. Keep this tab open: saving continues when the disk responds. ' +

@@ -1,6 +1,6 @@
 import type { NodeId } from '../core/ids.ts';
 
-/** Something that a node has done or heard, as `store.trace` yields it ([MON-2]). */
+/** Something that a node has done or heard, as `store.trace` yields it. */
 export interface TraceEvent {
   /** Counts from 1. Missing numbers are events that were dropped because the reader was too slow. */
   seq: number;

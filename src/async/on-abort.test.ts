@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { isSignal, onAbort, throwIfAborted } from './on-abort.ts';
 
-test('[API-1] a signal has at most one listener, and none when nothing waits', () => {
+test('a signal has at most one listener, and none when nothing waits', () => {
   const { signal } = new AbortController();
   const [add, remove] = [vi.spyOn(signal, 'addEventListener'), vi.spyOn(signal, 'removeEventListener')];
   const stops = Array.from({ length: 1000 }, () => onAbort([signal], () => undefined));

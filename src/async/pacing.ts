@@ -1,5 +1,5 @@
 /**
- * The pacing of optimistic edits, for keys ([BIND-7]) and for items ([COLL-3]). The first edit is written at once. Later edits
+ * The pacing of optimistic edits, for keys and for items. The first edit is written at once. Later edits
  * gather during a pause, and share one put. An edit whose caller has awaited a receipt is no keystroke, and skips the pause.
  */
 import { nextTask } from './next-task.ts';

@@ -1,7 +1,7 @@
 /**
  * An inline codec is a new object at each render, and functions cannot be compared by what they do. If the codec decided which store is opened,
  * each render would open another one. So a component's `store` reads its codec from a mutable *slot*, into which the component puts its latest
- * codec ([BIND-2]).
+ * codec.
  *
  * Components with the very same codec share a slot, and so get the same `store` object. The invariant: a shared slot never changes.
  */

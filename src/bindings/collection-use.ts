@@ -6,7 +6,7 @@
  * shown, it sets `options`. If the component passes an opening, its early edits wait in that room's shared store, whatever becomes of the
  * component. If it passes `undefined`, they have no room, and fail.
  *
- * The invariant: each edit reaches the collection of its own room in the order of the calls, or fails visibly ([BIND-9]).
+ * The invariant: each edit reaches the collection of its own room in the order of the calls, or fails visibly.
  */
 import type { ClosedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';

@@ -1,7 +1,7 @@
 /**
  * React Compiler and `useMemo` repeat a call such as `conflicts(id)` only if the function's identity changes, so a stable function would show
  * outdated conflicts. This wrapper of `useCollection`'s `conflicts` remembers its answers, and becomes a new function when one of them is
- * outdated, and only then ([BIND-13]).
+ * outdated, and only then.
  */
 import { isSame } from './same.ts';
 

@@ -24,7 +24,7 @@ export function decodeReading(key: string, reading: Reading, codec: Codec<unknow
 function withValues(reading: Reading, values: unknown[]): Reading {
   const error = reading.state === 'failed' ? reading.error : undefined;
   if (!(error instanceof SiblingsTooLargeError || error instanceof DecodeError)) return { ...reading, values };
-  // The shared store has no codec, so its DecodeError means that a value does not decrypt ([SEAL-5]).
+  // The shared store has no codec, so its DecodeError means that a value does not decrypt.
   const HalfRead = error instanceof DecodeError ? DecodeError : SiblingsTooLargeError;
   return { state: 'failed', values, error: new HalfRead(error.message, error.context, values, { cause: error.cause }) };
 }

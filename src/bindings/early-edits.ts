@@ -1,5 +1,5 @@
 /**
- * The edits that wait for a shared store to open, of all components and in call order ([BIND-9]). The invariant: each is started or refused
+ * The edits that wait for a shared store to open, of all components and in call order. The invariant: each is started or refused
  * exactly once. Until then it keeps the store from closing, and the page asks before it closes.
  */
 import type { Store } from '../api/api.ts';

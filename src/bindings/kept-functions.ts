@@ -1,6 +1,6 @@
 /**
  * React runs an effect again when a function in its dependencies changes. If the effect's edit has waited for its store, that would edit twice.
- * So a component keeps its edit functions when the store opens, although another object then follows that store ([BIND-14]).
+ * So a component keeps its edit functions when the store opens, although another object then follows that store.
  *
  * The invariant: functions are kept only for the room in which their early calls take effect.
  */

@@ -25,7 +25,7 @@ async function following(store: Store<CartItems>) {
 
 const adding = (item: string) => (siblings: CartItems[]) => [...siblings.flat(), item];
 
-test('[BIND-6] [BIND-7] fast edits show at once in all components, never go back, and share puts', async () => {
+test('fast edits show at once in all components, never go back, and share puts', async () => {
   const hub = new MemoryHub();
   const other = await open(hub);
   const { ports } = optionsOn(hub);
@@ -51,7 +51,7 @@ test('[BIND-6] [BIND-7] fast edits show at once in all components, never go back
   for (const change of changes) expect(change).toHaveBeenCalledTimes(1);
 });
 
-test('[BIND-7] edits that are awaited one by one do not wait', async () => {
+test('edits that are awaited one by one do not wait', async () => {
   const { a } = await ring(1);
   const { watched } = await following(a);
   const addAll = async () => {
@@ -61,7 +61,7 @@ test('[BIND-7] edits that are awaited one by one do not wait', async () => {
   expect(watched.now().values[0]).toHaveLength(20);
 });
 
-test('[BIND-6] an edit is applied again to what another tab has written meanwhile, also if it changes its siblings', async () => {
+test('an edit is applied again to what another tab has written meanwhile, also if it changes its siblings', async () => {
   const { a, b } = await ring(2);
   const { watched } = await following(a);
   await within(watched.update(adding('tea')));
@@ -75,7 +75,7 @@ test('[BIND-6] an edit is applied again to what another tab has written meanwhil
   expect(watched.now().values).toEqual([['tea', 'gin', 'rum']]);
 });
 
-test('[BIND-6] a failed edit is taken back and reported, and later edits stay', async () => {
+test('a failed edit is taken back and reported, and later edits stay', async () => {
   const { a } = await ring(1);
   await within(a.put('list', ['tea']));
   const { watched } = await following(a);
@@ -92,7 +92,7 @@ test('[BIND-6] a failed edit is taken back and reported, and later edits stay', 
   await within(deleted);
 });
 
-test('[BIND-7] of edits that share a put, one that throws or is too large fails alone', async () => {
+test('of edits that share a put, one that throws or is too large fails alone', async () => {
   const { a } = await ring(1);
   const { watched } = await following(a);
   const throwing = (): never => {
@@ -110,7 +110,7 @@ test('[BIND-7] of edits that share a put, one that throws or is too large fails 
   expect(watched.now().values).toEqual([['tea', 'rum', 'gin']]);
 });
 
-test('[BIND-6] an edit of a tab that is cut off stays, and the other side shows after the cut', async () => {
+test('an edit of a tab that is cut off stays, and the other side shows after the cut', async () => {
   const { opened, a, b } = await ring(5);
   const { watched, shown } = await following(a);
   isolate(opened, a);
@@ -121,7 +121,7 @@ test('[BIND-6] an edit of a tab that is cut off stays, and the other side shows 
   await until(() => watched.now().values.length === 2);
 });
 
-test('[BIND-6] an edit of which the watcher never tells gives way to a get', async () => {
+test('an edit of which the watcher never tells gives way to a get', async () => {
   const { a } = await ring(1);
   const first = await within(a.get('list'));
   vi.spyOn(a, 'watch').mockImplementation(async function* () {
@@ -135,7 +135,7 @@ test('[BIND-6] an edit of which the watcher never tells gives way to a get', asy
   await until(() => watched.now().values.length === 0);
 });
 
-test("[DEL-13] a component's delete that waits for its updates removes them, and leaves a later put", async () => {
+test("a component's delete that waits for its updates removes them, and leaves a later put", async () => {
   const { a: store } = await ring(2);
   const { watched } = await following(store);
   const edits = [watched.update(adding('tea')), watched.update(adding('rum')), watched.delete()];

@@ -1,6 +1,6 @@
 /**
  * A text field that is bound to a key must show each keystroke at once, without one put for each. So this file shows the components' edits of one
- * key optimistically ([BIND-6]), and combines those in quick succession into one put ([BIND-7]). It keeps an edit until a *reading*, which is a
+ * key optimistically, and combines those in quick succession into one put. It keeps an edit until a *reading*, which is a
  * result of the key's watcher, includes it.
  *
  *   waiting ──one write at a time──► being written ──receipt──► written ──a reading has seen it──► forgotten
@@ -75,7 +75,7 @@ export class KeyEdits {
     return this.#waiting.length + this.#writing.length === 0;
   }
 
-  /** An edit may wait here. It has its place among the store's writes, and counts as unsaved, from its call on ([DEL-13]). */
+  /** An edit may wait here. It has its place among the store's writes, and counts as unsaved, from its call on. */
   add(edit: Edit): Promise<Receipt> {
     const writes = attachmentsOf(this.#store).writes();
     const call = writes.begin(this.#key, edit.change === undefined ? 'delete' : 'change');

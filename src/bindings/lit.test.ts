@@ -77,7 +77,7 @@ test('the controllers of a component follow the room and the key that it names',
   await expect(last?.get('list')).rejects.toThrow(ClosedError);
 });
 
-test('[BIND-3] an element that was detached while its store opened shows the store when it is back', async () => {
+test('an element that was detached while its store opened shows the store when it is back', async () => {
   const create = sharing();
   const [staying, leaving] = [create(), create()];
   document.body.append(staying, leaving);
@@ -90,7 +90,7 @@ test('[BIND-3] an element that was detached while its store opened shows the sto
   await shows(leaving, 'ready ready tea');
 });
 
-test('[BIND-3] an element whose store has closed meanwhile opens another when it is back', async () => {
+test('an element whose store has closed meanwhile opens another when it is back', async () => {
   const element = new List();
   document.body.append(element);
   await shows(element, 'ready ready');
@@ -104,7 +104,7 @@ test('[BIND-3] an element whose store has closed meanwhile opens another when it
   await shows(element, 'ready ready tea');
 });
 
-test('[BIND-1] the updates of an element that removes itself are stored', async () => {
+test('the updates of an element that removes itself are stored', async () => {
   const hub = new MemoryHub();
   const other = await openStore({ room: 'kitchen', signaling, codec: json<string[]>(), ports: portsOf(hub) });
   onTestFinished(() => other.close());
@@ -122,7 +122,7 @@ test('[BIND-1] the updates of an element that removes itself are stored', async 
   expect(union((await other.get('list')).values)).toEqual(items.toSorted());
 });
 
-test('[BIND-2] elements read with their own codecs, also if one function made them', async () => {
+test('elements read with their own codecs, also if one function made them', async () => {
   const marked = (mark: string): Codec<string[]> => ({
     encode: json<string[]>().encode,
     decode: (bytes) =>
@@ -183,7 +183,7 @@ class Board extends LitElement {
 }
 customElements.define('test-board', Board);
 
-test('[BIND-3] [BIND-9] [BIND-10] controllers share items and presence, from before the opening until after a return', async () => {
+test('controllers share items and presence, from before the opening until after a return', async () => {
   const hub = new MemoryHub();
   const boardShows = (board: Board, text: string) =>
     expect.poll(() => board.shadowRoot?.textContent, { timeout: 20_000 }).toBe(text);
@@ -205,7 +205,7 @@ test('[BIND-3] [BIND-9] [BIND-10] controllers share items and presence, from bef
   for (const board of [one, other]) await boardShows(board, 'live rum Ada,Ben');
 });
 
-test('[BIND-8] a collection controller has seeds, sets, undo and redo', async () => {
+test('a collection controller has seeds, sets, undo and redo', async () => {
   const { cards } = document.body.appendChild(new Board(new MemoryHub()));
   await cards.seed('a', { title: 'tea', tags: ['hot'] });
   await cards.add('a', 'tags', 'green');
@@ -229,7 +229,7 @@ test('[COLL-40] an edit of a collection controller creates its item, also before
   ]);
 });
 
-test('[SYNC-10] controllers show what is unsynced, until another device has it', async () => {
+test('controllers show what is unsynced, until another device has it', async () => {
   const hub = new MemoryHub();
   const board = new Board(hub);
   expect(board.sync.state.saved).toBe('checking');
@@ -239,7 +239,7 @@ test('[SYNC-10] controllers show what is unsynced, until another device has it',
   await until(() => expect([board.sync.state.saved, board.cards.unsynced.size]).toEqual(['devices', 0]));
 });
 
-test('[BIND-6] a key controller has its own edit at once', async () => {
+test('a key controller has its own edit at once', async () => {
   const element = document.body.appendChild(sharing()());
   await shows(element, 'ready ready');
   const written = element.list.update(() => ['tea']);
@@ -264,7 +264,7 @@ class Folder extends LitElement {
 }
 customElements.define('test-folder', Folder);
 
-test('[COLL-23] nested elements may change to an overlapping prefix, although they update one after the other', async () => {
+test('nested elements may change to an overlapping prefix, although they update one after the other', async () => {
   await using store = await openStore({ room: 'kitchen', signaling, ports: portsOf() });
   const folder = document.body.appendChild(Object.assign(new Folder(), { store, path: 'list/', depth: 3 }));
   await until(() => expect(folder.list.status).toBe('live'));

@@ -44,7 +44,7 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
     this.#isConnected = true;
     this.#reader.connect();
     this.#follow();
-    // Lit does not render an element again when it is reconnected, and the element may have missed changes ([BIND-3]).
+    // Lit does not render an element again when it is reconnected, and the element may have missed changes.
     this.#host.requestUpdate();
   }
 

@@ -27,7 +27,7 @@ const useList = (opening: Opening<unknown>) => ({
   presence: usePresence(opening),
 });
 
-test('[BIND-11] each hook takes a copy of an opening, and what was set while it opened arrives', async () => {
+test('each hook takes a copy of an opening, and what was set while it opened arrives', async () => {
   const room = slowRoom();
   const { component, now } = using(() => {
     const opening = { ...useStore({ ...room.options, codec: json<number>() }) };
@@ -45,7 +45,7 @@ test('[BIND-11] each hook takes a copy of an opening, and what was set while it 
   await until(() => expect(now().sync.unsynced).toBe(3));
 });
 
-test('[BIND-11] of two rooms that are opening, each edit reaches its own', async () => {
+test('of two rooms that are opening, each edit reaches its own', async () => {
   const [own, team] = [slowRoom(), slowRoom()];
   const { component, now } = using(({ room }: { room: Room }) => {
     const [ofOwn, ofTeam] = [useStore(own.options), useStore(team.options)];
@@ -76,7 +76,7 @@ const useEdits = (source: Opening<number>) => {
 
 const counting = (room: Room) => ({ ...room.options, codec: json<number>() });
 
-test('[BIND-14] an effect does not edit again when its store opens', async () => {
+test('an effect does not edit again when its store opens', async () => {
   const room = slowRoom();
   const { component, now } = using(() => useEdits(useStore(counting(room))));
   await render(component, {});
@@ -92,7 +92,7 @@ test('[BIND-14] an effect does not edit again when its store opens', async () =>
   await until(() => expect([...now().presence.states.values()]).toEqual([{ reads: 'diary' }]));
 });
 
-test('[BIND-14] functions that were kept when a store opened do not follow the component to another room', async () => {
+test('functions that were kept when a store opened do not follow the component to another room', async () => {
   const [own, team] = [slowRoom(), slowRoom()];
   const { component, now } = using(({ room }: { room: Room }) => {
     const [ofOwn, ofTeam] = [useStore(counting(own)), useStore(counting(team))];
@@ -112,7 +112,7 @@ test('[BIND-14] functions that were kept when a store opened do not follow the c
   await until(() => expect([[...now().items.keys()], now().key.values]).toEqual([['private'], [1]]));
 });
 
-test('[BIND-14] the functions of controllers stay the same when their store opens', async () => {
+test('the functions of controllers stay the same when their store opens', async () => {
   const room = slowRoom();
   class Visits extends LitElement {
     readonly opening = new StoreController(this, () => counting(room));
@@ -134,7 +134,7 @@ const useForm = (opening: Opening<number>) => ({
   count: useKey(opening, 'count'),
 });
 
-test('[BIND-9] the edits of a form that has gone are stored, in call order with those of other components', async () => {
+test('the edits of a form that has gone are stored, in call order with those of other components', async () => {
   const room = slowRoom();
   const options = { ...room.options, codec: json<number>() };
   const [page, form] = [using(() => useForm(useStore(options))), using(() => useForm(useStore(options)))];
@@ -156,7 +156,7 @@ test('[BIND-9] the edits of a form that has gone are stored, in call order with 
   expect([...page.now().list.items]).toEqual([['plan', { title: 'Plan B', done: true }]]);
 });
 
-test('[BIND-1] [BIND-9] a store goes on opening for the edits of its last component, and then closes for good', async () => {
+test('a store goes on opening for the edits of its last component, and then closes for good', async () => {
   const room = slowRoom();
   const { storage } = room.options.ports;
   const [open, close] = [vi.spyOn(storage, 'open'), vi.spyOn(storage, 'close')];
@@ -174,7 +174,7 @@ test('[BIND-1] [BIND-9] a store goes on opening for the edits of its last compon
   expect(open).toHaveBeenCalledTimes(1);
 });
 
-test("[BIND-9] if the opening fails, a key's edit fails, and an item's waits while a component may retry", async () => {
+test("if the opening fails, a key's edit fails, and an item's waits while a component may retry", async () => {
   const room = slowRoom();
   vi.spyOn(room.options.ports.storage, 'open').mockRejectedValue(new Error('no disk'));
   const { component, now } = using(() => useForm(useStore({ ...room.options, codec: json<number>() })));
@@ -187,7 +187,7 @@ test("[BIND-9] if the opening fails, a key's edit fails, and an item's waits whi
   await expect(ofItem).rejects.toThrow('could not be opened');
 });
 
-test('[BIND-8] [BIND-9] a component with an inline schema can undo its early edit', async () => {
+test('a component with an inline schema can undo its early edit', async () => {
   const room = slowRoom();
   const { component, now } = using(() => useCollection(useStore(room.options), 'todo/', { schema: z.object({}) }));
   await render(component, {});
@@ -196,7 +196,7 @@ test('[BIND-8] [BIND-9] a component with an inline schema can undo its early edi
   await until(() => expect(now()).toMatchObject({ status: 'live', pending: 0, canUndo: true }));
 });
 
-test('[BIND-9] an early edit stores its fields as they were at the call', async () => {
+test('an early edit stores its fields as they were at the call', async () => {
   const room = slowRoom();
   const { component, now } = using(() => useList(useStore(room.options)));
   await render(component, {});
@@ -212,7 +212,7 @@ test('[BIND-9] an early edit stores its fields as they were at the call', async 
   expect([...now().items]).toEqual([['first', { title: 'Tea', done: true }]]);
 });
 
-test('[BIND-11] an edit while a page hydrates reaches its room', async () => {
+test('an edit while a page hydrates reaches its room', async () => {
   const room = slowRoom();
   const { component, now } = using(() => {
     const list = useList(useStore(room.options));
@@ -225,7 +225,7 @@ test('[BIND-11] an edit while a page hydrates reaches its room', async () => {
   await until(() => expect([...now().items.keys()]).toEqual(['first']));
 });
 
-test('[BIND-11] a wrapper with the members of an opening is a store', async () => {
+test('a wrapper with the members of an opening is a store', async () => {
   const room = slowRoom();
   room.admit();
   const store = await openStore(room.options);
@@ -240,7 +240,7 @@ test.each([
   ['options', () => undefined],
   // biome-ignore lint/suspicious/noExplicitAny: only `exactOptionalPropertyTypes` forbids this.
   ['secret', (options: object): any => ({ ...options, secret: undefined })],
-])('[BIND-12] without its %s, a component opens nothing, and its edits fail', async (_, without) => {
+])('without its %s, a component opens nothing, and its edits fail', async (_, without) => {
   const room = slowRoom();
   room.admit();
   const options = { ...room.options, secret: createSealedSecret() };
@@ -263,7 +263,7 @@ test.each([
   await until(() => expect([now().opening.store, store?.closed.aborted]).toEqual([undefined, true]));
 });
 
-test('[SEC-40] [BIND-12] an undefined secret opens the public room only on purpose', async () => {
+test('an undefined secret opens the public room only on purpose', async () => {
   const room = slowRoom();
   room.admit();
   const missing: object = { secret: undefined };
@@ -276,7 +276,7 @@ test('[SEC-40] [BIND-12] an undefined secret opens the public room only on purpo
 test.each([
   ['an opening without options', (opening: Opening<unknown>) => opening],
   ['an undefined store', (opening: Opening<unknown>) => opening.store],
-])('[BIND-9] an effect that seeds %s ends with its item stored, and no error', async (_, sourceOf) => {
+])('an effect that seeds %s ends with its item stored, and no error', async (_, sourceOf) => {
   const room = slowRoom();
   const { component, now } = using(({ options }: Partial<Room>) => {
     const list = useCollection(sourceOf(useStore(options)), 'todo/', quiet);
@@ -292,7 +292,7 @@ test.each([
   expect(now().error).toBeUndefined();
 });
 
-test('[BIND-9] [BIND-10] nothing that was meant for an undefined store reaches the store that comes', async () => {
+test('nothing that was meant for an undefined store reaches the store that comes', async () => {
   const room = slowRoom();
   const { component, now } = using(() => {
     const { store } = useStore(room.options);
@@ -319,7 +319,7 @@ function useEarlySet(opening: Opening<unknown>): void {
   useEffect(() => void set('a', { title: 'default' }), [set]);
 }
 
-test('[BIND-13] `conflicts` is another function when its answer changes, and only then', async () => {
+test('`conflicts` is another function when its answer changes, and only then', async () => {
   const room = slowRoom();
   room.admit();
   const { component, now } = using(() => {
@@ -365,7 +365,7 @@ class Page extends LitElement {
 }
 customElements.define('test-page', Page);
 
-test('[BIND-11] a controller names its room before the first update, while another room is opening', async () => {
+test('a controller names its room before the first update, while another room is opening', async () => {
   const [other, room] = [slowRoom(), slowRoom()];
   await document.body.appendChild(Object.assign(new Page(), { room: other })).updateComplete;
   const page = document.body.appendChild(Object.assign(new Page(), { room }));
@@ -377,14 +377,14 @@ test('[BIND-11] a controller names its room before the first update, while anoth
   expect([[...page.todos.items.keys()], page.people.states.size]).toEqual([['early'], 1]);
 });
 
-test('[BIND-9] the edit of an element that is never connected opens no store', async () => {
+test('the edit of an element that is never connected opens no store', async () => {
   const room = slowRoom();
   const open = vi.spyOn(room.options.ports.storage, 'open');
   await expect(Object.assign(new Page(), { room }).todos.set('early', {})).rejects.toThrow(ClosedError);
   expect(open).not.toHaveBeenCalled();
 });
 
-test("[BIND-11] [BIND-12] an element follows the room of its parent's controller", async () => {
+test("an element follows the room of its parent's controller", async () => {
   const [own, team] = [slowRoom(), slowRoom()];
   const page = document.body.appendChild(new Page());
   await page.updateComplete;

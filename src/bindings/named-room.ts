@@ -1,6 +1,6 @@
 /**
  * An edit or a presence state that waits for a store must reach only the room for which it was made, even if the component changes its room
- * meanwhile ([BIND-11]). So each *opening* (the result of `useStore`, or a `StoreController`) identifies its room before its store is open. This
+ * meanwhile. So each *opening* (the result of `useStore`, or a `StoreController`) identifies its room before its store is open. This
  * file records the room of each opening, and compares rooms. The edit then waits in that room's shared store, not in its component.
  */
 import type { Store } from '../api/api.ts';
@@ -18,11 +18,11 @@ export interface EarlyEdit {
 export interface NamedRoom {
   /** The names under which components ask for the room (`nameOf` in shared-store.ts). Replacing the room's secret adds a name. */
   readonly names: ReadonlySet<string>;
-  /** Starts the edit as soon as the room's store is open ([BIND-9]). */
+  /** Starts the edit as soon as the room's store is open. */
   take(edit: EarlyEdit): void;
 }
 
-/** The room of an opening that has no options or no secret yet ([BIND-12]). */
+/** The room of an opening that has no options or no secret yet. */
 export const noRoom: NamedRoom = {
   names: /* @__PURE__ */ new Set(),
   take: (edit) =>
@@ -33,7 +33,7 @@ export const noRoom: NamedRoom = {
     ),
 };
 
-/** For an edit of a component that has passed `undefined`, which names no room ([BIND-9]). */
+/** For an edit of a component that has passed `undefined`, which names no room. */
 export const noStoreError = (): ClosedError =>
   new ClosedError(
     'nothing was written: the store is not open yet; wait until its state is ready, or pass the result of useStore or the StoreController in place of `store`',

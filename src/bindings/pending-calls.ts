@@ -1,6 +1,6 @@
 /**
  * A shared store closes when its last component unmounts, which would abort the calls that are still running. So each call holds a reference to
- * the store (registry.ts) until the call ends ([BIND-1]).
+ * the store (registry.ts) until the call ends.
  */
 import type { Release } from './registry.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Ties a presence state to the lifetime of one component, for `usePresence` and `PresenceController` ([BIND-10]). A state that is set before the
+ * Ties a presence state to the lifetime of one component, for `usePresence` and `PresenceController`. A state that is set before the
  * store is open waits here, and is published only in the room that the component's opening has named.
  *
  * The invariant: the presence is open while the component is subscribed, and has the state that the component has set last.

@@ -21,7 +21,7 @@ async function loadsCollections(names: string, entry: string): Promise<boolean> 
 test.each([
   ['react.ts', 'useStore, useKey, usePresence', 'useCollection'],
   ['lit.ts', 'StoreController, KeyController, PresenceController', 'CollectionController'],
-])('[BIND-8] of %s, a page with %s does not load collections', async (entry, others, ofCollections) => {
+])('of %s, a page with %s does not load collections', async (entry, others, ofCollections) => {
   expect(await loadsCollections(others, entry)).toBe(false);
   expect(await loadsCollections(ofCollections, entry)).toBe(true);
 });

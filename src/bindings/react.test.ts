@@ -91,7 +91,7 @@ test('a failed opening says why, and can be tried again', async () => {
   await until(() => expect(app.now()).toMatchObject({ state: 'ready', error: undefined }));
 });
 
-test("[BIND-14] a key's kept functions call the wrapper that the component has put into its opening", async () => {
+test("a key's kept functions call the wrapper that the component has put into its opening", async () => {
   const ports = portsOf();
   const refusal = new Error('guests cannot edit');
   const refuse = () => Promise.reject(refusal);
@@ -106,7 +106,7 @@ test("[BIND-14] a key's kept functions call the wrapper that the component has p
   await act(() => expect(now().update(() => 1)).rejects.toBe(refusal));
 });
 
-test("[BIND-14] an effect repeats a key's edit that a failed opening has refused", async () => {
+test("an effect repeats a key's edit that a failed opening has refused", async () => {
   openStore.mockRejectedValueOnce(new SignalingError('full', 'no place'));
   const ports = portsOf();
   const app = using(() => {
@@ -240,7 +240,7 @@ function opened<T>({ store }: { store: Store<T> | undefined }): Store<T> {
 test.each([
   ['a function', checked],
   ['a class', (...fields: string[]) => new Checked(...fields)],
-])('[BIND-2] components use their own codecs on one node, also if %s made both', async (_, make) => {
+])('components use their own codecs on one node, also if %s made both', async (_, make) => {
   const ports = portsOf();
   const part = (...fields: string[]) =>
     using(() => {
@@ -275,7 +275,7 @@ test.each([
   expect(openStore).toHaveBeenCalledTimes(1);
 });
 
-test('[BIND-2] a component that changes its codec uses the new one at once, and other components keep theirs', async () => {
+test('a component that changes its codec uses the new one at once, and other components keep theirs', async () => {
   const ports = portsOf();
   const [narrow, wide] = [checked('name'), checked('name', 'text')];
   const usePart = (codec: Codec<Fields>) => {
@@ -321,7 +321,7 @@ test.each([
   expect(openStore).toHaveBeenCalledTimes(1);
 });
 
-test('[BIND-2] no render shows the values of an earlier codec, also if one function made both', async () => {
+test('no render shows the values of an earlier codec, also if one function made both', async () => {
   const ports = portsOf();
   const app = using(({ field }: { field: string }) => {
     const { store } = useStore({ room: 'kitchen', signaling, codec: checked(field), ports });
@@ -395,7 +395,7 @@ const lastWrites: [string, (store: Store<number>) => Promise<unknown>, number[]]
   ],
 ];
 
-test.each(lastWrites)('[BIND-1] the store closes after %s of its last component', async (_, write, expected) => {
+test.each(lastWrites)('the store closes after %s of its last component', async (_, write, expected) => {
   const other = await opener.openStore({ room: 'kitchen', signaling, codec: json<number>(), ports: portsOf() });
   onTestFinished(() => other.close());
   const ports = portsOf();
@@ -412,7 +412,7 @@ test.each(lastWrites)('[BIND-1] the store closes after %s of its last component'
   expect((await other.get('key')).values.toSorted()).toEqual(expected);
 });
 
-test('[BIND-1] a component that comes while the last writes are under way keeps the store open', async () => {
+test('a component that comes while the last writes are under way keeps the store open', async () => {
   const ports = portsOf();
   const app = using(() => useStore({ room: 'kitchen', signaling, codec: json<number>(), ports }));
   const { unmount } = await render(app.component, {});
@@ -433,7 +433,7 @@ test('[BIND-1] a component that comes while the last writes are under way keeps 
   expect((await opened(app.now()).get('key')).values).toEqual([2]);
 });
 
-test('[BIND-2] more components than a store has watchers can use one key', async () => {
+test('more components than a store has watchers can use one key', async () => {
   const ports = portsOf();
   const states: string[] = [];
   const row = ({ at }: { at: number }) => {
@@ -445,7 +445,7 @@ test('[BIND-2] more components than a store has watchers can use one key', async
   await expect.poll(() => act(async () => new Set(states)), { timeout: 20_000 }).toEqual(new Set(['ready']));
 });
 
-test('[BIND-1] [BIND-6] a text field keeps each letter, and its last ones are written after it has gone', async () => {
+test('a text field keeps each letter, and its last ones are written after it has gone', async () => {
   const other = await opener.openStore({ room: 'kitchen', signaling, codec: json<string>(), ports: portsOf() });
   onTestFinished(() => other.close());
   const ports = portsOf();
@@ -468,7 +468,7 @@ test('[BIND-1] [BIND-6] a text field keeps each letter, and its last ones are wr
   await vi.waitFor(() => expect(store.closed.aborted).toBe(true));
 });
 
-test('[BIND-6] an update of a key that the codec cannot read fails with a context that replaces it', async () => {
+test('an update of a key that the codec cannot read fails with a context that replaces it', async () => {
   const ports = portsOf();
   const bytes = using(() => useStore({ room: 'kitchen', signaling, ports }));
   const text = using(() => useKey(useStore({ room: 'kitchen', signaling, codec: json(), ports }).store, 'key'));

@@ -121,7 +121,7 @@ export function usePresence<T extends object = Record<string, unknown>>(
   return { ...now, ...useKept(use, { set: use.set }) };
 }
 
-/** Functions that call those of `use`, and stay the same when the store opens for which they have waited ([BIND-14]). */
+/** Functions that call those of `use`, and stay the same when the store opens for which they have waited. */
 function useKept<F extends Functions>(use: object, functions: F): F {
   const kept = forwarderOf(use, functions);
   useInsertionEffect(() => kept.pointTo(functions));

@@ -1,6 +1,6 @@
 /**
  * Components that ask for the same store, prefix and options share one collection, so that the list is loaded once and all of them see each
- * other's edits at once ([BIND-8]). Edits that are made while the collection opens wait here, in order.
+ * other's edits at once. Edits that are made while the collection opens wait here, in order.
  *
  * The invariant: the collection is open while a component uses it or an edit is pending, and until the end of that task. So React's StrictMode,
  * which mounts a component twice, opens it once.
@@ -122,7 +122,7 @@ export class SharedCollection {
     const release = shared.hold(this);
     this.#editError = undefined;
     const started = this.collection ? call(this.collection) : this.#whenOpen(call);
-    // A shared store stays open until the edit has ended ([BIND-1]).
+    // A shared store stays open until the edit has ended.
     const receipt = partsOf(this.#name.store)?.calls.promise(started) ?? started;
     receipt.then(release, (error: unknown) => {
       this.#editError = error;
@@ -149,7 +149,7 @@ export class SharedCollection {
     const onError = (error: unknown, id: string | undefined): void => this.#report(error, id);
     const refusal = this.#failure;
     this.#isOpening = true;
-    // By then this render's components are added, and those that it replaces are gone: their prefixes may overlap ([COLL-23]).
+    // By then this render's components are added, and those that it replaces are gone: their prefixes may overlap.
     await Promise.resolve();
     // Lit updates nested elements one after the other, so a child may be about to leave such a prefix.
     if (shared.find((other) => other.#users.size > 0 && areNested(prefix, other.#name.prefix))) await nextTask();
@@ -168,7 +168,7 @@ export class SharedCollection {
     this.#show();
   }
 
-  /** Another list may be in the way only for a moment, as while a router fades out its page ([BIND-8]). */
+  /** Another list may be in the way only for a moment, as while a router fades out its page. */
   #retryLater(): void {
     if (this.#isClosed) return;
     const retry = (): void => {

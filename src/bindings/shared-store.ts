@@ -2,7 +2,7 @@
  * Each open store is a node with its own database and links, so all components of a page that ask for the same room share one store. This file
  * opens that store, tells the components its state, and passes its callbacks on to their latest options.
  *
- * The invariant: the store is open while a component uses it or a call is pending, and until the end of that task ([BIND-1]). So a component that
+ * The invariant: the store is open while a component uses it or a call is pending, and until the end of that task. So a component that
  * is mounted again at once, as by React's StrictMode or a hot reload, finds the store still open.
  */
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
@@ -130,7 +130,7 @@ export class SharedStore {
     return retry;
   }
 
-  /** Starts the edit as soon as the store is open. Until then the store goes on opening, also without a component ([BIND-9]). */
+  /** Starts the edit as soon as the store is open. Until then the store goes on opening, also without a component. */
   take(edit: EarlyEdit, slot: CodecSlot): void {
     this.#early.add(edit, () => this.openingFor(slot).store);
     this.#settleEarly();

@@ -1,6 +1,6 @@
 /**
- * All components that use the same key of a store share one watcher, so that the key is read once and all of them show the same values
- * ([BIND-2]). Listeners get each *reading* (the watcher's latest result), with the pending edits of all components applied (key-edits.ts).
+ * All components that use the same key of a store share one watcher, so that the key is read once and all of them show the same values.
+ * Listeners get each *reading* (the watcher's latest result), with the pending edits of all components applied (key-edits.ts).
  *
  * The invariant: the watcher runs while it has a listener or a pending edit. It restarts after an error that another tab can fix, such as a value
  * that does not decode.
@@ -96,7 +96,7 @@ class SharedWatch {
     this.#publish({ state: 'ready', values, context, quorum }, isOutOfReach ? () => this.#confirmEmpty() : undefined);
   }
 
-  /** A watcher reports only new versions. So only a get can tell that the owners are reachable again and have no value ([BIND-5]). */
+  /** A watcher reports only new versions. So only a get can tell that the owners are reachable again and have no value. */
   async #confirmEmpty(): Promise<void> {
     const before = this.reading;
     const versions = await this.#store.get(this.#key, { signal: this.#end.signal }).catch(() => undefined);

@@ -1,7 +1,7 @@
 /**
- * Components of one room share a store, but each may have its own codec ([BIND-2]). So the shared store reads and writes bytes, and a component's
+ * Components of one room share a store, but each may have its own codec. So the shared store reads and writes bytes, and a component's
  * `store` is a *handle*: a wrapper that adds the component's latest codec to each call. The handle also keeps the shared store open until each
- * call has ended ([BIND-1]).
+ * call has ended.
  */
 
 import type { Store } from '../api/api.ts';

@@ -3,7 +3,7 @@
  * part that `useStore` and `StoreController` have in common.
  *
  * React may discard a render, so there are two steps: the component calls `next` with its options at each render, and `commit` once that render
- * is shown. Without options, or while their secret is undefined, it has no room and opens nothing ([BIND-12]).
+ * is shown. Without options, or while their secret is undefined, it has no room and opens nothing.
  */
 import type { Codec } from '../api/api.ts';
 import { raw } from '../api/codec.ts';

@@ -1,4 +1,4 @@
-/** Gives `useSync` and `SyncController` the sync state of a store, or a placeholder while the store opens ([SYNC-10]). */
+/** Gives `useSync` and `SyncController` the sync state of a store, or a placeholder while the store opens. */
 import type { Store } from '../api/api.ts';
 import type { Sync, SyncState } from '../store/sync/api.ts';
 import { openSync } from '../store/sync/open-sync.ts';

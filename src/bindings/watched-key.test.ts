@@ -63,7 +63,7 @@ test('an invalid key and a closed store are errors, and a write before the openi
   await expect(new WatchedKey(undefined, 'list').update(() => json())).rejects.toThrow('not open yet');
 });
 
-test('[BIND-2] followers of a key share one watcher, which ends with the last of them', async () => {
+test('followers of a key share one watcher, which ends with the last of them', async () => {
   const store = await open(new MemoryHub());
   await store.put('list', ['tea']);
   const watch = vi.spyOn(store, 'watch');
@@ -79,7 +79,7 @@ test('[BIND-2] followers of a key share one watcher, which ends with the last of
   expect(watch.mock.calls.map(([, options]) => options?.signal?.aborted)).toEqual([true]);
 });
 
-test('[BIND-5] a key that is out of reach differs from an empty one, until its owners answer', async () => {
+test('a key that is out of reach differs from an empty one, until its owners answer', async () => {
   const { a, opened } = await ring(3);
   isolate(opened, a);
   const watched = new WatchedKey(a, 'list');

@@ -28,10 +28,10 @@ export interface KeyValues<T> {
   readonly error: unknown;
   /**
    * In the state 'ready': 'met' if enough owners have answered, so that empty `values` mean that the key has no value. 'under' if they were
-   * out of reach, and may have versions that `values` lacks ([BIND-5]).
+   * out of reach, and may have versions that `values` lacks.
    */
   readonly quorum?: 'met' | 'under' | undefined;
-  /** Why the last edit of the key has failed and was taken back. The next edit clears it ([BIND-6]). */
+  /** Why the last edit of the key has failed and was taken back. The next edit clears it. */
   readonly editError?: unknown;
 }
 
@@ -145,7 +145,7 @@ export class WatchedKey<T> {
       ? this.#edit(this.#store, { change: undefined, options })
       : this.#whenOpen((opened) => opened.delete(options));
 
-  /** A shared store stays open until the edit is written ([BIND-1]). */
+  /** A shared store stays open until the edit is written. */
   #edit(store: Store<T>, edit: Edit): Promise<Receipt> {
     const parts = partsOf(store);
     if (parts === undefined) return editKey(store, this.#key, edit);
@@ -163,7 +163,7 @@ export class WatchedKey<T> {
     return this.#merged.value as V;
   }
 
-  /** Only an opening says for which store an edit may wait ([BIND-9]). */
+  /** Only an opening says for which store an edit may wait. */
   #whenOpen(edit: (opened: WatchedKey<T>) => Promise<Receipt>): Promise<Receipt> {
     const room = this.#room;
     if (room === undefined) throw noStoreError();

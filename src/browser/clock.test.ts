@@ -59,7 +59,7 @@ beforeEach(() => {
   start = performance.now();
 });
 
-test('[MEM-18] the worker rings the alarm of a hidden page once, not before its time', () => {
+test('the worker rings the alarm of a hidden page once, not before its time', () => {
   const { clock, worker, rings, ring } = create();
   clock.wakeAt(clock.now() + 100.3, ring('a'));
   expect(worker.posted).toEqual([101]);

@@ -1,5 +1,5 @@
 /**
- * The clock of a page ([MEM-18]). While the page is visible, its own timers ring. While it is hidden, they are slow, and a
+ * The clock of a page. While the page is visible, its own timers ring. While it is hidden, they are slow, and a
  * worker rings. There may be no worker: a bundler may not have copied it, or Trusted Types may have a default policy that
  * refuses its address. So until a worker has rung once, the page's own timers ring as well, and
  * after that they ring when it is late. The invariant: the timer that runs is due no later than the alarm.

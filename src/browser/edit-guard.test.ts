@@ -62,25 +62,22 @@ const edits: Record<string, (store: Store<Uint8Array>) => Promise<() => Promise<
   },
 };
 
-test.each(Object.entries(edits))(
-  '[SYNC-15] [SYNC-16] until the disk has the %s, closing and erasing ask',
-  async (room, prepare) => {
-    const asks = newPage();
-    await using store = await openStore<Uint8Array>({ room, signaling });
-    const state = () => [openSync(store).snapshot().saving, asks()];
-    const edit = await prepare(store);
-    const goOn = stallDisk();
-    const edited = edit();
-    expect(state()).toEqual([true, true]);
-    await expect(eraseRoom({ room, signaling })).rejects.toMatchObject({ code: 'unsynced' });
-    expect(state()).toEqual([true, true]);
-    goOn();
-    await edited;
-    await expect.poll(state).toEqual([false, false]);
-  },
-);
+test.each(Object.entries(edits))('until the disk has the %s, closing and erasing ask', async (room, prepare) => {
+  const asks = newPage();
+  await using store = await openStore<Uint8Array>({ room, signaling });
+  const state = () => [openSync(store).snapshot().saving, asks()];
+  const edit = await prepare(store);
+  const goOn = stallDisk();
+  const edited = edit();
+  expect(state()).toEqual([true, true]);
+  await expect(eraseRoom({ room, signaling })).rejects.toMatchObject({ code: 'unsynced' });
+  expect(state()).toEqual([true, true]);
+  goOn();
+  await edited;
+  await expect.poll(state).toEqual([false, false]);
+});
 
-test('[SYNC-16] a page does not ask after its store has closed', async () => {
+test('a page does not ask after its store has closed', async () => {
   const asks = newPage();
   const store = await openStore<Uint8Array>({ room: 'plain', signaling });
   void importRoom(store, new ReadableStream()).next();
@@ -89,7 +86,7 @@ test('[SYNC-16] a page does not ask after its store has closed', async () => {
   expect(asks()).toBe(false);
 });
 
-test("[SYNC-16] Tabring's own write does not make the page ask, and a put beside it does", async () => {
+test("Tabring's own write does not make the page ask, and a put beside it does", async () => {
   const asks = newPage();
   await using store = await openStore<Uint8Array>({ room: 'upkeep', signaling });
   const goOn = stallDisk();

@@ -1,5 +1,5 @@
 /**
- * While a store has writes that may be on no disk, its page asks before it closes, and no tab erases the room unasked ([SYNC-16]). Other tabs
+ * While a store has writes that may be on no disk, its page asks before it closes, and no tab erases the room unasked. Other tabs
  * see that by a shared Web Lock, which blocks no tab, and also speaks for a frozen one.
  */
 import { nextTask } from '../async/next-task.ts';

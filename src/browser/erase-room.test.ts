@@ -19,7 +19,7 @@ async function write(options: Parameters<typeof openStore<Uint8Array>>[0], ...ke
   for (const key of keys) await store.put(key, Uint8Array.of(1));
 }
 
-test('[ID-10] rooms are listed by name, and erasing one leaves those with a similar name', async () => {
+test('rooms are listed by name, and erasing one leaves those with a similar name', async () => {
   const rooms = [
     { room: 'a', app: '' },
     { room: 'a/b', app: '' },
@@ -34,7 +34,7 @@ test('[ID-10] rooms are listed by name, and erasing one leaves those with a simi
   expect(await listed()).toEqual([' a true', ' a/b false', 'café a false']);
 });
 
-test('[ID-9] unsynced writes keep a room and its open store, unless the erasure is forced', async () => {
+test('unsynced writes keep a room and its open store, unless the erasure is forced', async () => {
   const options = { room: 'a', secret: createSecret(), signaling };
   await write({ ...options, signaling: false }, 'tea');
   const store = await openStore(options);
@@ -49,13 +49,13 @@ test('[ID-9] unsynced writes keep a room and its open store, unless the erasure 
   expect((await again.get('tea')).found).toBe('never');
 });
 
-test('[ID-9] a room that is not there is erased, and wrong arguments are refused', async () => {
+test('a room that is not there is erased, and wrong arguments are refused', async () => {
   await eraseRoom({ room: 'unknown', signaling });
   for (const wrong of [undefined, 'a', {}, { id: '' }, { room: 'a', signaling, secret: 'x' }])
     await expect(Reflect.apply(eraseRoom, undefined, [wrong])).rejects.toThrow(TypeError);
 });
 
-test.each(['leave', 'eraseRoom'])('[ID-9] [HOLD-9] %s also deletes the copies that 1.0.0 has made', async (how) => {
+test.each(['leave', 'eraseRoom'])('[HOLD-9] %s also deletes the copies that 1.0.0 has made', async (how) => {
   const options = { room: 'a', signaling };
   const store = await openStore(options);
   const name = `copies of ${namespaceOf(options).prefix}`;

@@ -1,5 +1,5 @@
 /**
- * Erases a room from this browser profile ([ID-9]):
+ * Erases a room from this browser profile:
  *
  *   count unsynced keys ─► mark its invitations ─► close its stores in all tabs ─► lock its nodes ─► count again ─► delete databases, records and notes
  *

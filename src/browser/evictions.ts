@@ -1,5 +1,5 @@
 /**
- * Closes the stores of a room in all tabs of this browser profile, so that one tab can have their databases ([ID-9], [SEC-20]).
+ * Closes the stores of a room in all tabs of this browser profile, so that one tab can have their databases ([SEC-20]).
  *
  *   'replaced'  the room is open under a newer secret, whose tab takes the data over
  *   'counting'  a tab wants to erase the room, and finds unsynced keys in closed tabs. Stores stay open, and take those tabs over.

@@ -1,6 +1,6 @@
 /**
  * Starts the clock's worker from the file that the page names, else from the one that the bundler has copied. If that fails, it says so
- * once ([MEM-18]). It tries nothing else: a page cannot read its security policy, so a blob could be reported as a violation.
+ * once. It tries nothing else: a page cannot read its security policy, so a blob could be reported as a violation.
  */
 import { startWorker } from './start-worker.ts';
 

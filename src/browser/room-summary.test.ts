@@ -3,7 +3,7 @@ import { createInvitation, formatInvitation, openRoomName, openStore, pageInvita
 import { fakeStorage } from './identity/profile.fixture.ts';
 import { signaling } from './page.fixture.ts';
 
-test('[NAME-3] closed rooms are listed with their names, and an invitation whose data has not come is not unused', async () => {
+test('closed rooms are listed with their names, and an invitation whose data has not come is not unused', async () => {
   const address = new URL('https://a.example/');
   const { items, ...storage } = fakeStorage();
   vi.stubGlobal('localStorage', {

@@ -1,4 +1,4 @@
-/** Looks into the databases of a room without opening a store ([NAME-3]). The invariant: a room that cannot be read counts as used. */
+/** Looks into the databases of a room without opening a store. The invariant: a room that cannot be read counts as used. */
 import type { StoredRoom } from '../api/stored-room.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { browserApis, nodesAmong } from './identity/identity.ts';

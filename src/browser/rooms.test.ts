@@ -43,7 +43,7 @@ test('[ID-2] the node of a closed tab is handed over in its own room', async () 
   await heir.close();
 });
 
-test('[API-1] options may be inherited, or computed by a class', async () => {
+test('options may be inherited, or computed by a class', async () => {
   class Options {
     readonly room = 'class';
     get signaling(): string {
@@ -87,14 +87,14 @@ test('[ID-20] a room with a secret is the same under another name of its server,
   expect(await listed()).toEqual([]);
 });
 
-test('[SEC-28] a store that is readOnly neither rotates nor revokes', async () => {
+test('a store that is readOnly neither rotates nor revokes', async () => {
   await using store = await openStore({ room: 'viewed', signaling, secret: createSecret(), readOnly: true });
   await expect(store.rotate()).rejects.toThrow('readOnly');
   await expect(revokeInvitation(store)).rejects.toThrow('readOnly');
   expect(edges.joined).toHaveLength(1);
 });
 
-test('[API-3] rotate() of a closed store is refused', async () => {
+test('rotate() of a closed store is refused', async () => {
   const options = { room: 'closed', signaling, secret: createSecret() };
   const store = await openStore(options);
   await store.put('k', value);
@@ -104,7 +104,7 @@ test('[API-3] rotate() of a closed store is refused', async () => {
   expect(await storedIn(options)).toEqual(value);
 });
 
-test('[API-3] a refused opening leaves no worker', async () => {
+test('a refused opening leaves no worker', async () => {
   const options = { room: 'replaced', signaling, secret: createSecret() };
   const store = await openStore(options);
   await store.rotate();

@@ -1,4 +1,4 @@
-/** The public types of collections. Ids such as [COLL-3] are rules of docs/SPEC.md. */
+/** The public types of collections. Ids such as [COLL-6] are rules of docs/SPEC.md. */
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { Receipt } from '../api/api.ts';
@@ -7,7 +7,7 @@ import type { InvalidItemError } from './errors.ts';
 /** The options of `openCollection`. */
 export interface CollectionOptions<T, Input = unknown> {
   /**
-   * Any Standard Schema, as Zod, Valibot and ArkType make them ([COLL-11]). The collection stores the schema's input, and shows its
+   * Any Standard Schema, as Zod, Valibot and ArkType make them. The collection stores the schema's input, and shows its
    * output. With an asynchronous schema, an edit shows when it has been checked. Without a schema, items are not checked against `T`.
    */
   schema?: StandardSchemaV1<Input, T> | undefined;
@@ -27,7 +27,7 @@ export interface CollectionOptions<T, Input = unknown> {
   minVersion?: number | undefined;
   /**
    * Default false: the opening rejects if the prefix ends in a letter or digit, or overlaps that of an open collection without this
-   * option. Of two overlapping lists, the one with the shorter prefix shows, and can delete, the items of both ([COLL-23]).
+   * option. Of two overlapping lists, the one with the shorter prefix shows, and can delete, the items of both.
    */
   allowOverlap?: boolean | undefined;
 }
@@ -63,9 +63,9 @@ export interface CollectionSnapshot<T> {
   readonly hasCopy: boolean;
   /** The number of this tab's edits that have no receipt yet. */
   readonly pending: number;
-  /** The ids with a write or delete of this device that no other device has, or not the keeper if the room asks for one ([SYNC-10]). */
+  /** The ids with a write or delete of this device that no other device has, or not the keeper if the room asks for one. */
   readonly unsynced: ReadonlySet<string>;
-  /** The sorted ids of the items for which `conflicts` has values ([COLL-46]). */
+  /** The sorted ids of the items for which `conflicts` has values. */
   readonly conflicted: readonly string[];
   /** The number of invalid items that `items` leaves out. */
   readonly leftOut: number;
@@ -93,7 +93,7 @@ export type NumberField<T> = { [K in keyof T]-?: number extends T[K] ? K : never
 /**
  * The items under one prefix: the result of `openCollection`. All methods also work apart from the object.
  *
- * Each edit shows at once, and resolves with the receipt of its put ([COLL-3]). If it fails, it is taken back and rejects ([COLL-4]):
+ * Each edit shows at once, and resolves with the receipt of its put. If it fails, it is taken back and rejects:
  * like `Store.put`, with a TypeError for a value that JSON cannot represent, and with an InvalidItemError if the schema refuses the item.
  * An object's member that is `undefined` is left out, as in JSON.
  */
@@ -111,7 +111,7 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
    * ([COLL-5]). So do fields that the tab does not show ([COLL-20]). If the item exists already on another device, that one wins, and the
    * values of this set are conflicts ([COLL-47]). For initial data, use `seed`.
    *
-   * If no field differs, nothing is written ([COLL-32]). The receipt then has no `durable` copies.
+   * If no field differs, nothing is written. The receipt then has no `durable` copies.
    */
   set(id: string, item: Input, options?: SetOptions<T | Input>): Promise<Receipt>;
   /**
@@ -159,12 +159,12 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
     options?: EditOptions<Input>,
   ): Promise<Receipt>;
   /**
-   * Makes one undo step of all edits until the returned function is called, such as those of a drag ([COLL-16]). A second call ends the step
+   * Makes one undo step of all edits until the returned function is called, such as those of a drag. A second call ends the step
    * of the first.
    */
   beginStep(): () => void;
   /**
-   * Takes back the last step of this collection, and leaves the edits of other tabs alone ([COLL-16]). Edits without an `await` between
+   * Takes back the last step of this collection, and leaves the edits of other tabs alone. Edits without an `await` between
    * them are one step, and so is the typing in one form control. Resolves with whether anything has changed, and rejects like an edit.
    */
   undo(): Promise<boolean>;
@@ -180,6 +180,6 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
    * It leaves the others out. Edits apply to the `fields` of the error. An edit that makes them valid, or a delete, repairs the item.
    */
   invalid(): ReadonlyMap<string, InvalidItemError>;
-  /** Sends the edits that wait, and resolves when they have ended ([COLL-12]). Further edits reject with a ClosedError. */
+  /** Sends the edits that wait, and resolves when they have ended. Further edits reject with a ClosedError. */
   close(): Promise<void>;
 }

@@ -18,7 +18,7 @@ async function bundledWith(name: string): Promise<string[]> {
   return inputs.filter((path) => path.includes('src/collection/'));
 }
 
-test('[COLL-1] a page that does not import collections does not load them', async () => {
+test('a page that does not import collections does not load them', async () => {
   expect(await bundledWith('openStore')).toEqual([]);
   expect(await bundledWith('openCollection')).not.toEqual([]);
 });

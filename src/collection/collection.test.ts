@@ -17,7 +17,7 @@ async function* silent() {
   await new Promise(() => undefined);
 }
 
-test('[COLL-1] all tabs list the same items in the order of their ids, and `get` reads them', async () => {
+test('all tabs list the same items in the order of their ids, and `get` reads them', async () => {
   const { a, b, c } = await ring(3);
   const [one, two] = [await todosOf(a), await todosOf(b)];
   const ids = ['b', '', '__proto__', 'a/b', '10', '9', 'ü '];
@@ -30,7 +30,7 @@ test('[COLL-1] all tabs list the same items in the order of their ids, and `get`
   expect((await within(c.get('todo/a/b'))).values).toMatchObject([{ ...tea, title: 'a/b' }]);
 });
 
-test('[COLL-1] [COLL-23] a collection with a shorter prefix has the items of both, if that is meant', async () => {
+test('a collection with a shorter prefix has the items of both, if that is meant', async () => {
   const { a } = await ring(1);
   const all = await todosOf(a, { allowOverlap: true });
   const [done, notes] = [await todosOf(a, {}, 'todo/done/'), await todosOf(a, {}, 'note/')];
@@ -40,7 +40,7 @@ test('[COLL-1] [COLL-23] a collection with a shorter prefix has the items of bot
   expect(notes.snapshot().items.size).toBe(0);
 });
 
-test.each(['task', 'list/7', 'cafe\u0301', '任务'])('[COLL-23] the prefix %j opens only on purpose', async (prefix) => {
+test.each(['task', 'list/7', 'cafe\u0301', '任务'])('the prefix %j opens only on purpose', async (prefix) => {
   const { a } = await ring(1);
   await within(a.bytes.put(`${prefix}1`, new TextEncoder().encode(JSON.stringify(tea))));
   await expect(todosOf(a, {}, prefix)).rejects.toThrow(/ends in a letter or digit.*allowOverlap/);
@@ -52,7 +52,7 @@ test.each([
   ['list/', 'list/a/task/'],
   ['list/a/task/', 'list/'],
   ['list/', ''],
-])('[COLL-23] beside %j, the prefix %j is refused, but only while that is open', async (first, second) => {
+])('beside %j, the prefix %j is refused, but only while that is open', async (first, second) => {
   const { a } = await ring(1);
   const opening = todosOf(a, {}, first);
   await expect(todosOf(a, {}, second)).rejects.toThrow(/overlap.*allowOverlap/);
@@ -73,7 +73,7 @@ test('[COLL-22] after an id from the future, the ids of all tabs sort in the ord
   expect(ids.toSorted()).toEqual(ids);
 });
 
-test('[COLL-1] new ids are unique, and sort in the order in which they were made', async () => {
+test('new ids are unique, and sort in the order in which they were made', async () => {
   const { newId } = await todosOf((await ring(1)).a);
   const ids = Array.from({ length: 100 }, newId);
   expect([...new Set(ids)].sort()).toEqual(ids);
@@ -107,7 +107,7 @@ test('[COLL-5] [COLL-6] [COLL-7] edits on both sides of a cut merge, and the nex
   expect((await within(b.get('todo/1'))).values).toHaveLength(1);
 });
 
-test('[COLL-3] an edit reaches listeners before it returns, and other items keep their objects', async () => {
+test('an edit reaches listeners before it returns, and other items keep their objects', async () => {
   const { a } = await ring(3);
   const { set, patch, snapshot, subscribe, get } = await todosOf(a);
   await within(Promise.all([set('1', tea), set('2', tea)]));
@@ -128,7 +128,7 @@ test('[COLL-3] an edit reaches listeners before it returns, and other items keep
   expect(heard).toHaveLength(3);
 });
 
-test('[COLL-3] rapid edits keep every letter, and make far fewer puts than letters', async () => {
+test('rapid edits keep every letter, and make far fewer puts than letters', async () => {
   const { a, b } = await ring(3);
   const [todos, other] = [await todosOf(a), await todosOf(b)];
   await within(todos.set('1', { ...tea, title: '' }));
@@ -149,7 +149,7 @@ test('[COLL-3] rapid edits keep every letter, and make far fewer puts than lette
   expect(put.mock.calls.length).toBeLessThan(text.length / 2);
 });
 
-test('[COLL-3] an edit that has awaited a receipt is put without a pause', async () => {
+test('an edit that has awaited a receipt is put without a pause', async () => {
   const todos = await todosOf((await ring(1)).a);
   const ready = vi.spyOn(WriteOrder.prototype, 'take');
   const edits = async (): Promise<void> => {
@@ -163,7 +163,7 @@ test('[COLL-3] an edit that has awaited a receipt is put without a pause', async
   expect(todos.get('1')?.likes).toBe(20);
 });
 
-test('[COLL-3] a loop of edits makes few snapshots, and listeners get the last one in the same task', async () => {
+test('a loop of edits makes few snapshots, and listeners get the last one in the same task', async () => {
   const todos = await todosOf((await ring(1)).a);
   const sizes: number[] = [];
   todos.subscribe(({ items }) => sizes.push(items.size));
@@ -173,7 +173,7 @@ test('[COLL-3] a loop of edits makes few snapshots, and listeners get the last o
   await within(Promise.all(edits));
 });
 
-test('[COLL-4] a failed edit is taken back, rejects, and is reported although its promise is ignored', async () => {
+test('a failed edit is taken back, rejects, and is reported although its promise is ignored', async () => {
   const { a } = await ring(1);
   const onError = vi.fn();
   const todos = await todosOf(a, { onError });
@@ -230,7 +230,7 @@ test('[COLL-8] edits before the items have loaded apply to the stored items', as
   ]);
 });
 
-test('[COLL-2] items that a tab edits while it loads go when they are deleted', async () => {
+test('items that a tab edits while it loads go when they are deleted', async () => {
   const { a, b } = await ring(3);
   const other = await todosOf(a);
   await within(other.set('old', tea));
@@ -258,7 +258,7 @@ test('[COLL-8] a visitor deletes offline what it has seen, and nothing else', as
   for (const each of [todos, other]) await until(() => `${[...each.snapshot().items.keys()]}` === 'unseen');
 });
 
-test.each(['collection', 'store', 'leave'] as const)('[COLL-12] closing sends the edits that wait: %s', async (how) => {
+test.each(['collection', 'store', 'leave'] as const)('closing sends the edits that wait: %s', async (how) => {
   const { a, b } = await ring(3);
   const [todos, other] = [await todosOf(a), await todosOf(b)];
   await within(todos.set('1', tea));
@@ -287,7 +287,7 @@ test('[COLL-47] a set of an item that has not loaded replaces nothing, and its v
   expect([first.get('1'), first.conflicts('1')]).toEqual([{ ...tea, tags: [] }, { title: ['rum'] }]);
 });
 
-test('[COLL-13] one collection too many is refused, and opens when another has closed', async () => {
+test('one collection too many is refused, and opens when another has closed', async () => {
   const { a } = await ring(1);
   const [first] = await Promise.all(
     Array.from({ length: limits.prefixWatches }, (_, at) => openCollection(a, `${at}/`)),
@@ -297,7 +297,7 @@ test('[COLL-13] one collection too many is refused, and opens when another has c
   expect(isLive(await todosOf(a))).toBe(true);
 });
 
-test('[COLL-4] edits reject if their store crashes', async () => {
+test('edits reject if their store crashes', async () => {
   const { a } = await ring(3);
   const todos = await todosOf(a);
   const edits = Promise.allSettled([todos.set('1', tea), todos.patch('2', { done: true })]);
@@ -307,7 +307,7 @@ test('[COLL-4] edits reject if their store crashes', async () => {
   await expect(openCollection(a, 'todo/')).rejects.toThrow(ClosedError);
 });
 
-test('[COLL-11] the collection shares no object with its caller that could change', async () => {
+test('the collection shares no object with its caller that could change', async () => {
   const todos = await todosOf((await ring(1)).a);
   const given = { ...tea, tags: ['hot'] };
   const setting = todos.set('1', given);
@@ -317,7 +317,7 @@ test('[COLL-11] the collection shares no object with its caller that could chang
   expect(todos.get('1')?.tags).toEqual(['hot']);
 });
 
-test('[COLL-11] wrong arguments are refused with their cause, and change nothing', async () => {
+test('wrong arguments are refused with their cause, and change nothing', async () => {
   const { a } = await ring(1);
   const todos = await todosOf(a);
   await within(todos.set('1', tea));
@@ -352,7 +352,7 @@ test('[COLL-9] the openings of a collection on one storage have one share of a c
   expect(counter?.shares.map(({ sum }) => sum)).toEqual([3, 2]);
 });
 
-test('[COLL-11] a member that is undefined is left out, at any depth', async () => {
+test('a member that is undefined is left out, at any depth', async () => {
   const shapes = await within(openCollection((await ring(1)).a, 'shape/'));
   await within(shapes.set('box', { x: 1, link: undefined, style: { fill: undefined } }));
   await within(shapes.patch('box', { x: undefined, y: 2 }));

@@ -3,7 +3,7 @@
  *
  *   edit ─► arguments ─► its turn ─► (read of a missing item) ─► lens ─► driver ─► receipt
  *
- * The invariant: an edit shows in the task of its call, unless it must wait for an asynchronous schema or for its item ([COLL-3]).
+ * The invariant: an edit shows in the task of its call, unless it must wait for an asynchronous schema or for its item.
  */
 import type { Receipt } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
@@ -415,7 +415,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
         const { initial } = pending.call;
         if (initial) edit = { ...edit, initial: initial as Fields };
         // If this tab's own edits have removed the item, other nodes cannot know better.
-        // A removal takes only what it has seen, so a seed that passes it is no answer ([COLL-34]).
+        // A removal takes only what it has seen, so a seed that passes it is no answer.
         const isAtHand =
           hasAsked && (edit.kind === 'remove' || edit.kind === 'unset')
             ? !model.isUnknown(id)
@@ -430,7 +430,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     return edited as Promise<Receipt>;
   }
 
-  /** Asks the other nodes for an item that the tab lacks. If a later value passes the edit meanwhile, their answer no longer counts ([COLL-34]). */
+  /** Asks the other nodes for an item that the tab lacks. If a later value passes the edit meanwhile, their answer no longer counts. */
   #afterFinding(pending: PendingEdit, write: Turn): void {
     const { id, call } = pending;
     if (!this.#writes.ask(call)) return;

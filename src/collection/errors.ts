@@ -45,7 +45,7 @@ const messages = {
 };
 
 /**
- * An item is no JSON object, or the schema refuses it ([COLL-11]). An edit was not written. An item from elsewhere shows as its latest
+ * An item is no JSON object, or the schema refuses it. An edit was not written. An item from elsewhere shows as its latest
  * valid version, or is left out if it has none.
  */
 export class InvalidItemError extends Error {

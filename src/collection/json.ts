@@ -70,7 +70,7 @@ export const differingFields = (one: Fields, other: Fields, isSame = isSameJson)
     .concat(Object.keys(other).filter((name) => !Object.hasOwn(one, name)))
     .filter((name) => !isSame(fieldOf(one, name), fieldOf(other, name)));
 
-/** The fields that an edit has changed. A new order of a nested object's members is a change ([COLL-32]). */
+/** The fields that an edit has changed. A new order of a nested object's members is a change. */
 export const changedFields = (one: Fields, other: Fields): string[] => differingFields(one, other, isIdenticalJson);
 
 export const checksumText = (value: unknown): string => checksumOf(canonicalOf(value)).toString(36);

@@ -1,22 +1,22 @@
 /** Every bound of a collection in one place. Sizes are bytes, times are milliseconds. */
 export const collectionLimits = {
-  /** [COLL-13] Items of a collection. Above it, `set` refuses a new one. */
+  /** Items of a collection. Above it, `set` refuses a new one. */
   items: 50_000,
-  /** [COLL-13] An item as JSON. The rest of a value's 1 MiB is for its metadata. */
+  /** An item as JSON. The rest of a value's 1 MiB is for its metadata. */
   itemBytes: 1_000_000,
-  /** [COLL-13] All items as JSON. Above it, no item may grow. The rest of a prefix watch's 128 MiB is for metadata and siblings. */
+  /** All items as JSON. Above it, no item may grow. The rest of a prefix watch's 128 MiB is for metadata and siblings. */
   bytes: 100_000_000,
-  /** [COLL-13] Fields at the top level of an item. */
+  /** Fields at the top level of an item. */
   fields: 1000,
-  /** [COLL-13] Levels of objects and arrays in an item. Far more would overflow the stack of each tab that reads it. */
+  /** Levels of objects and arrays in an item. Far more would overflow the stack of each tab that reads it. */
   depth: 100,
-  /** [COLL-13] Edits without a receipt. */
+  /** Edits without a receipt. */
   pendingEdits: 50_000,
-  /** [COLL-2] How long an opening waits for a failing disk, and an edit for an item that is on its way. */
+  /** How long an opening waits for a failing disk, and an edit for an item that is on its way. */
   diskMs: 5000,
-  /** [COLL-36] How long the openings of a store wait for the other nodes in all, if the device has no copy of their lists. */
+  /** How long the openings of a store wait for the other nodes in all, if the device has no copy of their lists. */
   firstLoadMs: 1000,
-  /** [COLL-16] The steps that undo can take back. */
+  /** The steps that undo can take back. */
   undoSteps: 200,
   /** [COLL-22] A time that is further ahead of this tab's clock counts as wrong. */
   clockSkewMs: 60_000,

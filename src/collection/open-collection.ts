@@ -15,9 +15,9 @@ import type { CollectionStore } from './surroundings.ts';
 /**
  * Opens the items whose keys begin with `prefix`, as a list that follows all changes and works offline. The key of an item is the prefix
  * and its id. The store may have any codec. Its node holds the prefix from then on, as after `holdPrefix`. Resolves with the items
- * on that node's disk ([COLL-2]). If that disk fails, it resolves without them after 5 s, with the status `loading`. A device that has no
- * copy of the list first waits for the other nodes within reach: until the status is no longer `loading`. A store waits 1 s for all its lists ([COLL-36]).
- * A script without a folder waits for the room's items, or rejects with an UnreachableError ([HOST-34]).
+ * on that node's disk. If that disk fails, it resolves without them after 5 s, with the status `loading`. A device that has no
+ * copy of the list first waits for the other nodes within reach: until the status is no longer `loading`. A store waits 1 s for all its lists.
+ * A script without a folder waits for the room's items, or rejects with an UnreachableError.
  *
  * Rejects with a TypeError or KeyError for wrong arguments, such as a prefix that needs `allowOverlap`, with a ClosedError if the store is
  * closed, and with an OverloadedError if 64 of its collections are open.
@@ -43,7 +43,7 @@ export async function openCollection(
   return collection;
 }
 
-/** The caller would take an item that has not loaded for a missing one ([COLL-36]). */
+/** The caller would take an item that has not loaded for a missing one. */
 async function firstLoad(store: CollectionStore, collection: LiveCollection<unknown>): Promise<void> {
   const isLoaded = (): boolean => collection.snapshot().status !== 'loading';
   let unsubscribe = (): void => undefined;

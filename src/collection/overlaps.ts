@@ -1,4 +1,4 @@
-/** A collection shows, and can delete, the items of each list whose prefix begins with its own. So it refuses such prefixes ([COLL-23]). */
+/** A collection shows, and can delete, the items of each list whose prefix begins with its own. So it refuses such prefixes. */
 import type { OpenCollection } from '../store/extensions/open-collection.ts';
 
 const quoted = JSON.stringify;

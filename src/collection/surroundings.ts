@@ -1,4 +1,4 @@
-/** What a collection needs of its store and its page beside requests: a warning before they close ([COLL-12]). */
+/** What a collection needs of its store and its page beside requests: a warning before they close. */
 import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';

@@ -107,7 +107,7 @@ export const limits = {
   /** [CROWD-6] A crowd has one member for this many visitors, and at most this many members. */
   visitorsEach: 16,
   membersMax: 16,
-  /** [PRES-6] Bytes of a node's presence, and the most nodes whose presence one peer may pass on: twice the largest room. */
+  /** Bytes of a node's presence, and the most nodes whose presence one peer may pass on: twice the largest room. */
   presenceBytes: 4096,
   presenceNodes: 2000,
   /** Bytes of values kept in memory by the replica ([STO-3]). */

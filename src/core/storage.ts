@@ -142,5 +142,5 @@ export interface Opened {
   readonly entries: StoredEntries;
 }
 
-/** In ms: how long each step of an opening waits for a disk that does not respond ([API-4]). */
+/** In ms: how long each step of an opening waits for a disk that does not respond. */
 export const diskTimeoutMs = 60_000;

@@ -60,7 +60,7 @@ function relayedOf({ env, relay }: Subsystems): CoreView['relayed'] {
   });
 }
 
-/** The facts from which the store derives its sync state: whether this device's writes are safe on other devices ([SYNC-7]). */
+/** The facts from which the store derives its sync state: whether this device's writes are safe on other devices. */
 export interface SyncView {
   readonly by: SyncedBy;
   readonly isWaiting: boolean;

@@ -83,7 +83,7 @@ export interface Files {
   /**
    * Reads a file from this device, fetches and stores the chunks that it lacks, and checks each chunk ([BLOB-2]).
    * A type in which a browser could run scripts, such as
-   * HTML or SVG, and any unknown type, becomes `application/octet-stream` ([BLOB-7]). The reference has the uploader's type.
+   * HTML or SVG, and any unknown type, becomes `application/octet-stream`. The reference has the uploader's type.
    */
   get(reference: FileReference, options?: TransferOptions): Promise<File>;
   /** Like `get`, chunk by chunk. It fetches only a few chunks ahead of its reader. Failures are errors of the stream. */

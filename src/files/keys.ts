@@ -1,5 +1,5 @@
 /**
- * The keys of files. A keeper reads these keys also in a sealed room, so they tell nothing of a file's name or content ([BLOB-8]).
+ * The keys of files. A keeper reads these keys also in a sealed room, so they tell nothing of a file's name or content.
  *
  * An id is the uploader's node, a dot and random digits. Each tab that opens files holds all records.
  * Records sort before chunks: if an import restored a deleted file's chunks first, the sweeper would free them again.

@@ -118,7 +118,7 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
     return { ...file };
   };
 
-  /** By id, the held files that are out of reach ([RETRY-3]). */
+  /** By id, the held files that are out of reach. */
   const awaited = new Map<string, ReadRetries>();
 
   const endWait = (id: string): void => {

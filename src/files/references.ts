@@ -46,7 +46,7 @@ export class ReferenceSearch {
     this.#readOpenCollections();
   }
 
-  /** A watch shows only what is saved, and the puts of a bulk edit may still be on their way to the disk ([COLL-3]). */
+  /** A watch shows only what is saved, and the puts of a bulk edit may still be on their way to the disk. */
   #readOpenCollections(): void {
     for (const collection of attachmentsOf(this.#transfer.store).collections() ?? []) {
       for (const id of collection.snapshot().items.keys()) this.#search([id, ...collection.siblings(id)].join(' '));

@@ -1,6 +1,6 @@
 /**
  * An object URL has the page's origin, and a browser runs the scripts of an HTML or XML document that it opens from one. A file's type
- * is the uploader's text. So only types that are known to be passive reach a Blob ([BLOB-7]).
+ * is the uploader's text. So only types that are known to be passive reach a Blob.
  */
 import { toBase64 } from '../wire/base64.ts';
 

@@ -1,4 +1,4 @@
-/** The URL of a file while a component shows it: the part that React and Lit share ([BLOB-9]). */
+/** The URL of a file while a component shows it: the part that React and Lit share. */
 import type { Store } from '../index.ts';
 import { ReadRetries } from '../store/extensions/read-retries.ts';
 import type { FileProgress, FileReference } from './api.ts';

@@ -1,5 +1,5 @@
 /**
- * A key's history as the graph of the paper's Figure 3 ([INSP-15]). An edge leads from a version to the latest ones that its writer had seen.
+ * A key's history as the graph of the paper's Figure 3. An edge leads from a version to the latest ones that its writer had seen.
  * If the writer had also seen writes that this tab has missed, the edges lead through a gap.
  *
  * Invariant: an edge is certain only if the context was recorded, or if no other known write can have replaced its target. An uncertain edge

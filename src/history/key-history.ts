@@ -1,5 +1,5 @@
 /**
- * The writes of one key that this tab has seen ([INSP-14]). A put shows the context of its write. A replica's state shows only that some
+ * The writes of one key that this tab has seen. A put shows the context of its write. A replica's state shows only that some
  * writes were replaced, and not by which version. Invariant: each version comes after the versions in its `past`.
  */
 

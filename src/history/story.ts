@@ -1,5 +1,5 @@
 /**
- * A key's graph with its values: what each version has added and dropped ([INSP-15]). It decodes and compares a value only when it is asked for.
+ * A key's graph with its values: what each version has added and dropped. It decodes and compares a value only when it is asked for.
  * Invariant: an uncertain edge neither blames a write nor excuses one.
  */
 import { covers, type Seen, without } from '../core/dynamo/version/seen.ts';

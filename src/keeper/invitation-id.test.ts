@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createInvitation, formatInvitation } from '../room/invitations/invitation.ts';
 import { invitationIdOf } from './invitation-id.ts';
 
-test('[KEEP-83] the id of an invitation is the same in every version, and differs by app, room and secret', () => {
+test('the id of an invitation is the same in every version, and differs by app, room and secret', () => {
   expect(invitationIdOf({ room: 'kitchen' })).toBe('6226f61d93e613432de99eb1e6b58fec');
   const list = createInvitation('list');
   const all = [list, createInvitation('list'), { ...list, app: 'shop' }, { ...list, room: '~board' }];

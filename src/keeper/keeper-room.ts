@@ -215,7 +215,7 @@ export class KeeperRoom {
     else this.saveIfDue();
   }
 
-  /** Closes the node, and merges the backups of "tabring restore" ([KEEP-31]). Tabs that arrive meanwhile wait. */
+  /** Closes the node, and merges the backups of "tabring restore". Tabs that arrive meanwhile wait. */
   restore(): void {
     this.#noteUse();
     if (this.#life.restore()) this.#node?.links.closeParked();

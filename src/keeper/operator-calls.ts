@@ -1,5 +1,5 @@
 /**
- * The calls of the command `tabring` to a Worker ([EDGE-20], [EDGE-21]). Each is a POST of its argument as JSON to
+ * The calls of the command `tabring` to a Worker. Each is a POST of its argument as JSON to
  * `/tabring-operator/METHOD`, with `?id=` for a room. A page names the format of its rows.
  */
 import type { KeptRoom } from '../server/admit.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ownerIn } from './owner-filter.ts';
 
-test('[API-32] only a missing argument stands for all accounts', () => {
+test('only a missing argument stands for all accounts', () => {
   expect([[], ['ada'], ['']].map(ownerIn)).toEqual([undefined, 'ada', '']);
   for (const owner of [undefined, null, 4711, {}]) expect(() => ownerIn([owner])).toThrow(TypeError);
 });

@@ -1,4 +1,4 @@
-/** The argument of `rooms` on any host. The id of a user whose login has expired is undefined, and must not stand for all accounts ([API-32]). */
+/** The argument of `rooms` on any host. The id of a user whose login has expired is undefined, and must not stand for all accounts. */
 
 /** Undefined only without an argument. Throws a TypeError for anything but a string. */
 export function ownerIn(args: readonly unknown[]): string | undefined {

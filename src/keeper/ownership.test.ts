@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { afterVisit } from './ownership.ts';
 
-test('[KEEP-52] a room without an owner goes to the first visitor whose quota has a place', () => {
+test('a room without an owner goes to the first visitor whose quota has a place', () => {
   const record = { app: '', room: 'kitchen', usedAt: 0, keys: 1 };
   const kept = { roomsOf: () => 1 };
   expect(afterVisit(record, { owner: 'ben', quota: { rooms: 1 } }, kept)).toBeUndefined();

@@ -1,4 +1,4 @@
-/** Decides which account a room belongs to ([KEEP-52]). The invariant: a room has its owner's limit, and only the hook's `roomOwner` replaces an owner. */
+/** Decides which account a room belongs to. The invariant: a room has its owner's limit, and only the hook's `roomOwner` replaces an owner. */
 import type { Account } from '../server/admit.ts';
 import type { ListedRoom, RoomRecord } from './record.ts';
 
@@ -37,7 +37,7 @@ export const isGuest = (account: Account | undefined): boolean =>
 
 /**
  * Whether a client in the room `name` may give `room` this secret and a lineage. If the hook decides for each room, it has allowed only that
- * one, and a guest only adds to its lineage ([KEEP-83]). An owner also reaches its other rooms: after a restore, the keeper may have the room
+ * one, and a guest only adds to its lineage. An owner also reaches its other rooms: after a restore, the keeper may have the room
  * under an earlier secret.
  */
 export function mayChangeSecrets(

@@ -16,10 +16,10 @@ export const recordSchema = v.object({
   doubtedSince: v.optional(v.number()),
   /** The token by which the room was kept. It keeps no second room. */
   token: v.optional(v.string()),
-  /** The account that the room belongs to, and that account's limit for it ([KEEP-52]). */
+  /** The account that the room belongs to, and that account's limit for it. */
   owner: v.optional(v.string()),
   roomBytes: v.optional(v.number()),
-  /** Set once the hook has named the owner as `roomOwner`, and so decides who enters this room ([KEEP-83]). */
+  /** Set once the hook has named the owner as `roomOwner`, and so decides who enters this room. */
   isOwnerNamed: v.optional(v.boolean()),
   /** Wall time in ms at which a tab was last there, to within an hour. */
   usedAt: v.pipe(v.number(), v.minValue(0), v.maxValue(8.64e15)),

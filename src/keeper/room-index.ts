@@ -16,7 +16,7 @@ const namesAtServer = ({ name, record }: ListedRoom): string[] => [
 ];
 
 export class RoomIndex<Room extends ListedRoom> {
-  /** Names and handles of earlier secrets whose rooms are at another keeper ([KEEP-55]). */
+  /** Names and handles of earlier secrets whose rooms are at another keeper. */
   readonly replacedElsewhere = new Set<string>();
   readonly #rooms = new Map<Term, Room[]>();
   readonly #terms = new Map<Room, readonly Term[]>();
@@ -75,7 +75,7 @@ export class RoomIndex<Room extends ListedRoom> {
     );
   }
 
-  /** Whether the record has a present or earlier secret of a room that the hook has given to another account ([KEEP-83]). */
+  /** Whether the record has a present or earlier secret of a room that the hook has given to another account. */
   intrudes(record: RoomRecord): boolean {
     const name = nameAtServer(record);
     return [...this.#find(`name ${name}`), ...this.#find(`replaced ${name}`)].some(

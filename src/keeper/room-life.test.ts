@@ -28,7 +28,7 @@ function newLife() {
   return { life, log, end };
 }
 
-test('[KEEP-10] [KEEP-31] a wake waits for the closing node, and for one restore', async () => {
+test('[KEEP-10] a wake waits for the closing node, and for one restore', async () => {
   const { life, log, end } = newLife();
   life.wake();
   await vi.advanceTimersByTimeAsync(0);

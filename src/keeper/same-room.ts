@@ -1,4 +1,4 @@
-/** The secrets in a room's record: which records are of one room, and how a record takes a new secret ([KEEP-20], [KEEP-32]). */
+/** The secrets in a room's record: which records are of one room, and how a record takes a new secret ([KEEP-20]). */
 import { checksumOf } from '../core/basics/utf8.ts';
 import { namespaceOf } from '../network/namespace.ts';
 import {

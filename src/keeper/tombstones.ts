@@ -1,5 +1,5 @@
 /**
- * A keeper remembers an account's deleted room, so that no device brings it back and fills the quota again ([KEEP-60]).
+ * A keeper remembers an account's deleted room, so that no device brings it back and fills the quota again.
  * The invariant: a tombstone is a hash that admits nobody, and it stops only a request for a new room. A restore removes it.
  */
 import { sha256 } from '@noble/hashes/sha2.js';

@@ -1,4 +1,4 @@
-/** The keeper's end of a socket link from `tabring check` ([SIG-16]). Any client can begin such a trial, so they are few and short. */
+/** The keeper's end of a socket link from `tabring check`. Any client can begin such a trial, so they are few and short. */
 
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { Connection, ConnectionEvents } from '../network/links/connection.ts';

@@ -190,19 +190,16 @@ test.each([
   ['502', [[[]]], { status: 502 }],
   ['429', [], { status: 429 }],
   ['the header of a signaling server', [], ofTabring],
-])(
-  '[SIG-32] within a second, a new tab judges a host that takes no socket and answers with %s',
-  async (_, outcomes, answer) => {
-    vi.useFakeTimers();
-    vi.stubGlobal('location', new URL('http://127.0.0.1/'));
-    vi.stubGlobal('WebSocket', away(true));
-    vi.stubGlobal('fetch', async () => new Response(null, answer));
-    const { transport, introduced } = tabOf('a');
-    await vi.advanceTimersByTimeAsync(1000);
-    expect(introduced.mock.calls).toEqual(outcomes);
-    transport.stop();
-  },
-);
+])('within a second, a new tab judges a host that takes no socket and answers with %s', async (_, outcomes, answer) => {
+  vi.useFakeTimers();
+  vi.stubGlobal('location', new URL('http://127.0.0.1/'));
+  vi.stubGlobal('WebSocket', away(true));
+  vi.stubGlobal('fetch', async () => new Response(null, answer));
+  const { transport, introduced } = tabOf('a');
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(introduced.mock.calls).toEqual(outcomes);
+  transport.stop();
+});
 
 test('[SIG-7] a new node outside of a browser waits for a signaling server that is away', async () => {
   vi.useFakeTimers();

@@ -1,5 +1,5 @@
 /**
- * A tab in a browser without WebRTC, as in Lockdown Mode ([LINK-8]). It links with the keeper by a socket, and with the tabs of its own
+ * A tab in a browser without WebRTC, as in Lockdown Mode. It links with the keeper by a socket, and with the tabs of its own
  * browser by a BroadcastChannel. The keeper relays to all other peers.
  */
 import { UnsupportedError } from '../api/errors.ts';

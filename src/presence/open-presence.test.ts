@@ -62,7 +62,7 @@ test('[PRES-3] a tab is gone while it is cut off, and after its store has closed
   await until(() => namesIn(two) === 'Ben');
 });
 
-test('[PRES-2] presences of one store keep their names apart, and one that closes takes only its own state', async () => {
+test('presences of one store keep their names apart, and one that closes takes only its own state', async () => {
   const { a, b } = await ring(2);
   const [first, second] = [openPresence<Person>(a), openPresence<Person>(a)];
   const cursor = openPresence(a, { name: 'cursors' });
@@ -84,7 +84,7 @@ test('[PRES-2] presences of one store keep their names apart, and one that close
   await until(() => namesIn(again) === 'again');
 });
 
-test('[PRES-6] a state that is too large, or no JSON object, is refused at once, and the earlier one stays', async () => {
+test('a state that is too large, or no JSON object, is refused at once, and the earlier one stays', async () => {
   const { a } = await ring(1);
   const presence = openPresence<Person>(a);
   presence.set({ name: 'Ada' });

@@ -24,7 +24,7 @@ const tooLarge = (bytes: number | string): ValueTooLargeError =>
 const unmeasuredBytes = 16 * limits.presenceBytes;
 export const stateBounds: JsonBounds = { bytes: unmeasuredBytes, tooLarge: () => tooLarge(`over ${unmeasuredBytes}`) };
 
-/** Undefined if there is no state. Throws a ValueTooLargeError above the limit ([PRES-6]). */
+/** Undefined if there is no state. Throws a ValueTooLargeError above the limit. */
 export function encodeStates(states: States): Uint8Array | undefined {
   if (states.size === 0) return undefined;
   const bytes = encodedWithin(codec, [...states], stateBounds);

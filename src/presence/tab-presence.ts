@@ -1,5 +1,5 @@
 /**
- * All presences that are open on one store. The core carries one state for each node, so they share it ([PRES-2]). The
+ * All presences that are open on one store. The core carries one state for each node, so they share it. The
  * invariant: under each name, the tab has the state that an open presence has set last.
  */
 import type { Store } from '../api/api.ts';

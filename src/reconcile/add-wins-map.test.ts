@@ -187,7 +187,7 @@ describe('an add-wins map', () => {
     );
   });
 
-  test('[MAP-1] [API-1] two maps merge into one, even if their editors had the same names', async () => {
+  test('[MAP-1] two maps merge into one, even if their editors had the same names', async () => {
     await fc.assert(
       fc.property(anyVersions, anyVersions, fc.nat(), fc.nat(), (some, others, i, j) => {
         const [a, b] = [some[i % some.length]?.map ?? emptyMap(), others[j % others.length]?.map ?? emptyMap()];
@@ -198,14 +198,14 @@ describe('an add-wins map', () => {
     );
   });
 
-  test('[API-1] an item that no reader takes is refused', () => {
+  test('an item that no reader takes is refused', () => {
     for (const item of [7, undefined, null, {}] as unknown as string[]) {
       expect(() => add(emptyMap(), item, 1, 'ann#1')).toThrow(TypeError);
       expect(() => setQuantity(emptyMap(), item, 1, 'ann#1')).toThrow(TypeError);
     }
   });
 
-  test('[API-1] [MAP-1] quantities that no number holds exactly are refused, and − always works', () => {
+  test('[MAP-1] quantities that no number holds exactly are refused, and − always works', () => {
     const most = Number.MAX_SAFE_INTEGER;
     const once = add(emptyMap(), 'apple', most - 10, 'ann#1');
     expect(() => add(once, 'apple', 11, 'ann#2')).toThrow(RangeError);

@@ -43,7 +43,7 @@ describe('last write wins', () => {
 });
 
 test.each([['tea', 'rum'], [['tea'], ['rum']], [1, 2], [null], [{ title: 'tea' }], [{ at: '2027-01-08', value: 1 }]])(
-  '[LWW-1] a version without a time is refused, and a timed write replaces it: %j',
+  'a version without a time is refused, and a timed write replaces it: %j',
   (...plain) => {
     const siblings = [{ at: 9, value: 'a' }, ...plain] as Timed<string>[];
     expect(() => lastWriteWins(siblings)).toThrow(/has no time.*written/);
@@ -51,6 +51,6 @@ test.each([['tea', 'rum'], [['tea'], ['rum']], [1, 2], [null], [{ title: 'tea' }
   },
 );
 
-test('[LWW-1] a write without a time is refused', () => {
+test('a write without a time is refused', () => {
   expect(() => written([], 'a', undefined as never)).toThrow('Date.now()');
 });

@@ -20,7 +20,7 @@ const timeOf = (sibling: Timed<unknown>): number =>
 
 /**
  * The latest of the versions; undefined if there are none. Of equal times, the larger JSON text wins on every node. Throws a TypeError
- * for a version that has no time, since `written` has not made it ([LWW-1]).
+ * for a version that has no time, since `written` has not made it.
  */
 export function lastWriteWins<T>(siblings: readonly Timed<T>[]): Timed<T> | undefined {
   if (!siblings.every(isTimed))

@@ -1,4 +1,4 @@
-/** The alarms of the driver and its host, by code ([MON-1]). An alarm keeps the time at which it was first raised. */
+/** The alarms of the driver and its host, by code. An alarm keeps the time at which it was first raised. */
 import type { Alarm, AlarmCode } from '../core/monitoring/alarms.ts';
 import type { Deadlines } from './deadlines.ts';
 

@@ -1,5 +1,5 @@
 /**
- * The injected cuts of one node. The invariant: no data passes between this node and a peer that it has cut off ([CUT-1]).
+ * The injected cuts of one node. The invariant: no data passes between this node and a peer that it has cut off.
  * This class decides who is cut off, and each path has one place that enforces it:
  *
  *   links, also to the keeper             the transport, which `update` keeps in step

@@ -19,7 +19,7 @@ async function digests() {
   return { is: new DigestExchange(new Deadlines(timerClock()), transport, own), sendPayload, own };
 }
 
-test('[MON-3] a peer that asks all the time is answered four times a second at most', async () => {
+test('a peer that asks all the time is answered four times a second at most', async () => {
   const { is, sendPayload, own } = await digests();
   for (let ms = 0; ms < 1000; ms += 10) {
     expect(is.hear(peer, whatDoYouSee)).toBe(true);
@@ -31,7 +31,7 @@ test('[MON-3] a peer that asks all the time is answered four times a second at m
   expect(sendPayload).toHaveBeenLastCalledWith('cccccccccccc', encodeDigest(seen));
 });
 
-test('[MON-3] an answer to no question is ignored, and a malformed one is refused', async () => {
+test('an answer to no question is ignored, and a malformed one is refused', async () => {
   const { is, sendPayload } = await digests();
   expect(is.hear(peer, encodeDigest(seen))).toBe(true);
   expect(is.hear(peer, Uint8Array.of(1))).toBe(false);

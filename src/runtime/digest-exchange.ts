@@ -1,5 +1,5 @@
 /**
- * Asks other nodes for their view, and sends them this node's ([MON-3]). The invariant: a node is asked at most once a second, and a
+ * Asks other nodes for their view, and sends them this node's. The invariant: a node is asked at most once a second, and a
  * peer is answered at most four times a second. A question ends with its answer, or after 2 s. Without questions, nothing is done.
  */
 import type { NodeDigest } from '../api/node-digest.ts';

@@ -111,7 +111,7 @@ test('[STO-7] entries that follow an opening come in parts, without damaged ones
   ]);
 });
 
-test('[STO-4] [API-1] an entry under an invalid key is left out', async () => {
+test('[STO-4] an entry under an invalid key is left out', async () => {
   const entries = [
     ['', sound],
     ['a\ud800', sound],
@@ -236,7 +236,7 @@ test('[STO-2] one refused write is no reason, if others succeed', async () => {
   expect(storage.openings).toBe(1);
 });
 
-test('[STO-42] a silent database raises the alarm `slow`, stays open, and fails no write', async () => {
+test('a silent database raises the alarm `slow`, stays open, and fails no write', async () => {
   const { storage, alarms, ended, write } = await overBad();
   storage.manner = 'hang';
   storage.bad = 'this one';
@@ -250,7 +250,7 @@ test('[STO-42] a silent database raises the alarm `slow`, stays open, and fails 
   expect([ended, storage.openings]).toEqual([[], 1]);
 });
 
-test('[API-4] an opening without an answer fails after 60 s, with a named cause', async () => {
+test('an opening without an answer fails after 60 s, with a named cause', async () => {
   const storage = new BadConnections();
   storage.manner = 'hang';
   storage.bad = 'all';
@@ -271,7 +271,7 @@ test('[API-4] an opening without an answer fails after 60 s, with a named cause'
 test.each([
   ['succeeds', 3, /^opened$/],
   ['fails if the disk then stops', Number.POSITIVE_INFINITY, /no answer for 60 s/],
-])('[API-4] an opening that makes progress for minutes %s', async (_, steps, result) => {
+])('an opening that makes progress for minutes %s', async (_, steps, result) => {
   const memory = new MemoryStorage();
   const open = memory.open.bind(memory);
   const storage: StoragePort = memory;

@@ -183,7 +183,7 @@ export class DriverDisk {
     return true;
   }
 
-  /** Restarts the wait for the next write to end. Silence only raises an alarm: the writes may yet complete ([STO-42]). */
+  /** Restarts the wait for the next write to end. Silence only raises an alarm: the writes may yet complete. */
   #watchWrites(): void {
     if (this.#alarms.list().some(isSlowDisk)) this.#alarms.clear('slow');
     const slowAt = this.#writes.size > 0 ? this.#deadlines.now() + stalledMs : Number.POSITIVE_INFINITY;
@@ -243,7 +243,7 @@ export class DriverDisk {
     if (count > 0 && !this.#isClosed()) this.#alarms.raise('records-lost', `${count} ${damaged}`);
   };
 
-  /** The user knows of all losses so far ([SYNC-18]). */
+  /** The user knows of all losses so far. */
   async dismissLoss(): Promise<void> {
     this.#damaged = 0;
     this.#alarms.clear('records-lost', 'storage-cleared');

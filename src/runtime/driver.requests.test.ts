@@ -147,7 +147,7 @@ test('a watcher hears every reply until it ends, and the node is told of the end
   ]);
 });
 
-test('[API-3] writes that the disk had before the close are completed', async () => {
+test('writes that the disk had before the close are completed', async () => {
   const { driver, storage, receive, types } = await started((input) =>
     input.type === 'message' ? { writes: batch(1) } : undefined,
   );

@@ -64,7 +64,7 @@ test('[STO-2] a full disk is an alarm until a write succeeds', async () => {
   expect(driver.alarms()).toEqual([]);
 });
 
-test('[STO-5] a write that is refused for want of space is a reason to look how much is left', async () => {
+test('a write that is refused for want of space is a reason to look how much is left', async () => {
   const space = { usage: 1e6, quota: 1e9 };
   const estimate = vi.fn(async () => space);
   const bucket = { estimate, persisted: async () => true, persist: async () => true };
@@ -142,7 +142,7 @@ test('[NET-7] a message takes the lane that the core has chosen', async () => {
   expect(wire.sent.map(({ lane }) => lane)).toEqual(['control', 'bulk']);
 });
 
-test('[API-1] a message that no peer would take is not sent, and is an alarm', async () => {
+test('a message that no peer would take is not sent, and is an alarm', async () => {
   const messages: Message[] = [{ type: 'probe', target: 'nobody' }, ping(-1), ping(7)];
   const { wire, driver, receive } = await started(
     onMessage(() => ({ sends: [peer, other].flatMap((to) => messages.map((message) => ({ to, message }))) })),
@@ -292,7 +292,7 @@ test('[ID-4] a node that another tab has taken stops, and an alarm says so', asy
   }
 });
 
-test('[MON-1] gets and puts are timed, from call to answer', async () => {
+test('gets and puts are timed, from call to answer', async () => {
   const ids: number[] = [];
   const reply = {
     kind: 'get',

@@ -309,7 +309,7 @@ export class Driver {
     return this.requests.ask(request, send, signal, { mayWait, isBulk, named }, save);
   }
 
-  /** As `request`, for puts of held keys that this node commits in one write ([COLL-45]). Throws if they are refused. */
+  /** As `request`, for puts of held keys that this node commits in one write. Throws if they are refused. */
   requestTogether(puts: readonly JoinedPut[], isBulk: boolean): void {
     this.startNow();
     if (!this.#isIntroduced) this.#reportUnlinked();
@@ -482,7 +482,7 @@ export class Driver {
     });
     if (message.type === 'rejected') return false;
     if (message.type === 'history' || unsound > 0) this.#faults.history(peer, unsound);
-    // Of a relayed message, the transport sees only the relay ([CUT-1]).
+    // Of a relayed message, the transport sees only the relay.
     if (message.type === 'relay' && this.cuts.drops(message.from, 'receive')) return true;
     this.#inputs.feed({ type: 'message', from: peer, message });
     return true;

@@ -33,13 +33,13 @@ export interface Orphans {
   isBlocked?(node: NodeId, answerMs: number): Promise<boolean>;
   /** Lends the node's database for reading, whether or not a tab has it. */
   peek(node: NodeId, use: (data: NodeData) => Promise<void>): Promise<void>;
-  /** Sets the function to call when all free nodes are to be taken over now ([ID-9]). */
+  /** Sets the function to call when all free nodes are to be taken over now. */
   onHurry?(call: () => void): void;
   /** Undefined if the node is not free. */
   lock(node: NodeId): Promise<Orphan | undefined>;
 }
 
-/** Tells the other tabs of this profile that this node has cut them off ([CUT-1]). */
+/** Tells the other tabs of this profile that this node has cut them off. */
 export interface CutNotices {
   /** Replaces this node's earlier notices. */
   post(peers: readonly NodeId[] | 'all'): void;
@@ -124,27 +124,27 @@ export interface StoreHost {
   readonly copies?: Copies;
   /** Missing if no other tab can have the node. */
   readonly claim?: NodeClaim;
-  /** Resolves if another tab of the profile erases the room, or has its new link ([ID-9], [SEC-20]). */
+  /** Resolves if another tab of the profile erases the room, or has its new link ([SEC-20]). */
   readonly evicted?: Promise<Eviction>;
   /** Aborts if the profile turns out to be a copy. The next opening is a new device ([ID-21]). */
   readonly copied?: AbortSignal;
   /** The zone of that device, in which its further tabs open. */
   readonly newZone?: () => string | undefined;
-  /** Missing if the storage is not a browser's, or the browser tells nothing about it ([STO-5]). */
+  /** Missing if the storage is not a browser's, or the browser tells nothing about it. */
   readonly bucket?: Bucket | undefined;
-  /** Whether the bucket's `persist` shows no prompt ([STO-47]). Never rejects. */
+  /** Whether the bucket's `persist` shows no prompt. Never rejects. */
   readonly persistsWithoutPrompt?: () => Promise<boolean>;
   /** Resolves when the page has painted its next frame. Missing unless the node may wait for that ([STO-40]). */
   readonly painted?: (() => Promise<void>) | undefined;
   /** Missing if the storage reports no damage of its own accord. */
   readonly damage?: FoundDamage;
-  /** Lets the page set up its cuts before the node meets any peer ([CUT-2]). */
+  /** Lets the page set up its cuts before the node meets any peer. */
   exposeFaults?(port: FaultPort): void;
   /** The node starts. */
   starts?(): void;
   /** The database was deleted: notes again which node this tab has, in case that note is gone, too ([STO-6]). */
   remember?(): void;
-  /** Says whether the store has edits that the end of its page would lose ([SYNC-16]). */
+  /** Says whether the store has edits that the end of its page would lose. */
   guardEdits?(hasEdits: boolean): void;
   /** Frees the node for the next claimant; after its storage was closed. */
   release?(): void;

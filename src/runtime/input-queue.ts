@@ -54,7 +54,7 @@ export class InputQueue {
     this.#schedule();
   }
 
-  /** The effects of these requests come with the Ready of the last, so that they share a write ([COLL-45]). */
+  /** The effects of these requests come with the Ready of the last, so that they share a write. */
   feedTogether(requests: readonly (Input & { type: 'request' })[]): void {
     for (const input of requests) this.feed(input === requests.at(-1) ? input : { ...input, isFollowed: true });
   }

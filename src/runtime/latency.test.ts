@@ -10,11 +10,11 @@ const filled = (values: readonly number[]): LatencyHistogram => {
   return histogram;
 };
 
-test('[MON-1] without a record all figures are zero', () => {
+test('without a record all figures are zero', () => {
   expect(new LatencyHistogram().summary()).toEqual({ count: 0, p50: 0, p95: 0, p99: 0, p999: 0 });
 });
 
-test('[MON-1] every quantile is within 5% of the true one', () => {
+test('every quantile is within 5% of the true one', () => {
   const latencies = fc.array(fc.double({ min: 0.02, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 300 });
   return fc.assert(
     fc.property(latencies, fc.constantFrom(0.5, 0.95, 0.99, 0.999), (values, q) => {

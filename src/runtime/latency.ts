@@ -1,5 +1,5 @@
 /**
- * Latency histogram ([MON-1]): logarithmic buckets, so that any quantile is within 5% of the
+ * Latency histogram: logarithmic buckets, so that any quantile is within 5% of the
  * truth at a fixed size. The invariant: `count` is the sum of all buckets.
  */
 import type { Latency } from '../api/api.ts';

@@ -1,5 +1,5 @@
 /**
- * Raises alarms for messages that should not exist ([API-1], [RING-10]): those of this node that no peer
+ * Raises alarms for messages that should not exist ([RING-10]): those of this node that no peer
  * would take, and events of a peer that no other node takes. The invariant: neither reaches a node.
  */
 import type { NodeId } from '../core/ids.ts';

@@ -59,7 +59,7 @@ function watched() {
   return { half };
 }
 
-test('[MON-1] an alarm says that requests are slow after a slow minute, and ends with a better half', () => {
+test('an alarm says that requests are slow after a slow minute, and ends with a better half', () => {
   const { half } = watched();
   expect(half(200, { request: 500 })).toEqual([]);
   expect(half(200, { request: 500 })).toHaveLength(1);
@@ -70,7 +70,7 @@ test('[MON-1] an alarm says that requests are slow after a slow minute, and ends
   expect(half(0, { request: 0 })).toEqual([]);
 });
 
-test('[MON-1] a few requests say little', () => {
+test('a few requests say little', () => {
   const { half } = watched();
   for (let at = 0; at < 4; at++) expect(half(50, { request: 3000 })).toEqual([]);
 });
@@ -84,7 +84,7 @@ test.each<[what: string, takes: Omit<Takes, 'request'>]>([
   ['bee answers late', { waited: 450, disk: 5, peers: { ant: 2, bee: 80 } }],
   ['bee answers late', { disk: 5, peers: { ant: 20, bee: 400 } }],
   ['all others answer late', { disk: 5, peers: { ant: 300, bee: 400 } }],
-])('[MON-1] the alarm says what keeps requests: %s', (what, takes) => {
+])('the alarm says what keeps requests: %s', (what, takes) => {
   const { half } = watched();
   half(200, { request: 500, ...takes });
   expect(half(200, { request: 500, ...takes }).join()).toContain(what);

@@ -1,5 +1,5 @@
 /**
- * Finds out whether requests are answered in time, and what delays them if not ([MON-1]): too
+ * Finds out whether requests are answered in time, and what delays them if not: too
  * many at once, this tab's processor, its disk, another tab, or all of them. The invariant: the
  * alarm is raised when two half minutes in a row were slow, and ends with the first that is not.
  */

@@ -166,7 +166,7 @@ export class PendingRequests {
   }
 
   /**
-   * Puts of held keys, which this node commits in one write ([COLL-45]). `commit` gets them all: as puts if their turn has come, and
+   * Puts of held keys, which this node commits in one write. `commit` gets them all: as puts if their turn has come, and
    * otherwise to be saved meanwhile. `send` gets each of the latter in its turn. Throws if the puts are refused, which they are as a whole.
    */
   askTogether(

@@ -30,7 +30,7 @@ export class PresencePort {
     this.#feed({ state, time: Date.now() });
   }
 
-  /** Takes the states from the core. A node whose state does not decrypt is left out ([SEAL-5]). */
+  /** Takes the states from the core. A node whose state does not decrypt is left out. */
   receive(states: ReadonlyMap<NodeId, Uint8Array>): void {
     const opened = new Map<NodeId, Uint8Array>();
     for (const [node, stored] of states) {

@@ -44,7 +44,7 @@ function overBrowser() {
   return { browser, alarms, deadlines, quota, codes, end };
 }
 
-test('[STO-5] the page looks each minute how much is stored, and may be', async () => {
+test('the page looks each minute how much is stored, and may be', async () => {
   const { browser, quota, deadlines } = overBrowser();
   expect(quota.space).toBe(undefined);
   quota.refresh();
@@ -58,7 +58,7 @@ test('[STO-5] the page looks each minute how much is stored, and may be', async 
   expect(quota.space?.usage).toBe(2 * mb);
 });
 
-test('[STO-5] a slow browser is asked less often, and a silent one only once', async () => {
+test('a slow browser is asked less often, and a silent one only once', async () => {
   const { browser, quota } = overBrowser();
   browser.delay = 90_000;
   quota.refresh();
@@ -80,7 +80,7 @@ test('[STO-5] a slow browser is asked less often, and a silent one only once', a
   expect(quota.space?.quota).toBe(1000 * mb);
 });
 
-test('[STO-5] a hidden page does not look, and a shown one not twice within 10 s', async () => {
+test('a hidden page does not look, and a shown one not twice within 10 s', async () => {
   const { browser, quota } = overBrowser();
   quota.refresh();
   await passes(1);
@@ -103,7 +103,7 @@ test('[STO-5] a hidden page does not look, and a shown one not twice within 10 s
   expect(browser.looks).toBe(3);
 });
 
-test('[STO-5] a page that is hidden during a look does not look again', async () => {
+test('a page that is hidden during a look does not look again', async () => {
   const { browser, quota } = overBrowser();
   browser.delay = 5000;
   quota.refresh();
@@ -120,7 +120,7 @@ test.each([
   ['less than 128 MiB of a large one are left', 1e6 * mb, 999_900 * mb, true],
   ['more is stored than may be', 100 * mb, 120 * mb, true],
   ['the browser does not say how much may be stored', 0, 0, false],
-])('[STO-5] whether storage is nearly full: %s', async (_, quotaBytes, usage, isNearlyFull) => {
+])('whether storage is nearly full: %s', async (_, quotaBytes, usage, isNearlyFull) => {
   const { browser, quota, codes } = overBrowser();
   browser.isPersisted = true;
   Object.assign(browser, { quota: quotaBytes, usage });
@@ -129,7 +129,7 @@ test.each([
   expect(codes()).toEqual(isNearlyFull ? ['storage-nearfull'] : []);
 });
 
-test('[STO-5] storage that is nearly full, and not kept, has two alarms, which say what to do', async () => {
+test('storage that is nearly full, and not kept, has two alarms, which say what to do', async () => {
   const { browser, quota, alarms, codes } = overBrowser();
   browser.usage = 995 * mb;
   quota.refresh();
@@ -143,7 +143,7 @@ test('[STO-5] storage that is nearly full, and not kept, has two alarms, which s
   expect(codes()).toEqual([]);
 });
 
-test('[STO-5] a browser that does not agree to keep the storage is an alarm until it does', async () => {
+test('a browser that does not agree to keep the storage is an alarm until it does', async () => {
   const { browser, quota, codes } = overBrowser();
   quota.refresh();
   await passes(1);
@@ -155,7 +155,7 @@ test('[STO-5] a browser that does not agree to keep the storage is an alarm unti
   expect([await quota.persist(), codes(), quota.space?.persisted]).toEqual([true, [], true]);
 });
 
-test('[STO-5] the alarm ends when the browser keeps the storage by itself', async () => {
+test('the alarm ends when the browser keeps the storage by itself', async () => {
   const { browser, quota, codes } = overBrowser();
   quota.refresh();
   await quota.persist();
@@ -164,7 +164,7 @@ test('[STO-5] the alarm ends when the browser keeps the storage by itself', asyn
   expect(codes()).toEqual([]);
 });
 
-test('[STO-5] a browser that fails is asked again, and has not agreed', async () => {
+test('a browser that fails is asked again, and has not agreed', async () => {
   const { browser, quota } = overBrowser();
   browser.fails = true;
   quota.refresh();
@@ -176,7 +176,7 @@ test('[STO-5] a browser that fails is asked again, and has not agreed', async ()
   expect(quota.space?.quota).toBe(1000 * mb);
 });
 
-test('[STO-5] without the browser’s storage manager nothing is known, and there is no alarm', async () => {
+test('without the browser’s storage manager nothing is known, and there is no alarm', async () => {
   const deadlines = new Deadlines(timerClock());
   const alarms = new DriverAlarms(deadlines, () => undefined);
   const quota = new Quota(undefined, deadlines, alarms, new AbortController().signal);
@@ -185,7 +185,7 @@ test('[STO-5] without the browser’s storage manager nothing is known, and ther
   expect([await quota.persist(), quota.space, alarms.list(), vi.getTimerCount()]).toEqual([false, undefined, [], 0]);
 });
 
-test('[STO-5] persist() rejects if the store is closed while its user decides', async () => {
+test('persist() rejects if the store is closed while its user decides', async () => {
   const { browser, quota, deadlines, codes, end } = overBrowser();
   browser.persist = () => new Promise(() => undefined);
   browser.usage = 999 * mb;

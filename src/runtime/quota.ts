@@ -1,5 +1,5 @@
 /**
- * How much the browser lets this page store, and whether it may delete the data ([STO-5]). The invariant: one estimate is under
+ * How much the browser lets this page store, and whether it may delete the data. The invariant: one estimate is under
  * way at a time, and none begins while the page is hidden, or within 10 s of an answer. So a slow browser is asked less often.
  *
  *   resting ──a minute since the last answer, a write refused for want of space, the page is shown──► estimating ──► resting
@@ -75,7 +75,7 @@ export class Quota {
     return persisted;
   }
 
-  /** Asks on the store's own behalf ([STO-47]). A no is the usual answer, and raises no alarm. */
+  /** Asks on the store's own behalf. A no is the usual answer, and raises no alarm. */
   async persistUnasked(): Promise<void> {
     if (this.#closed.aborted || this.#space?.persisted || !(await this.#askToPersist())) return;
     if (this.#space !== undefined) this.#space = { ...this.#space, persisted: true };

@@ -8,7 +8,7 @@ import type { TraceReader } from './traces.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('[MON-3] commits are noted only while other nodes ask for them', async () => {
+test('commits are noted only while other nodes ask for them', async () => {
   const readers = new Set<TraceReader>();
   const read = (reader: TraceReader) => {
     readers.add(reader);

@@ -1,5 +1,5 @@
 /**
- * The latest commits of this node's disk, for nodes that ask for its view ([MON-3]). The invariant: without questions, nothing is noted.
+ * The latest commits of this node's disk, for nodes that ask for its view. The invariant: without questions, nothing is noted.
  */
 import type { NodeDigest } from '../api/node-digest.ts';
 import type { TraceEvent } from '../api/trace.ts';

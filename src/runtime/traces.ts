@@ -1,5 +1,5 @@
 /**
- * Tells observers what the node does, step by step ([MON-2]). The invariant: it changes nothing, and without an
+ * Tells observers what the node does, step by step. The invariant: it changes nothing, and without an
  * observer it notes nothing. An answer names no key: it is told with the key of the message that it answers.
  */
 import type { TraceEvent, TreePart } from '../api/trace.ts';

@@ -1,4 +1,4 @@
-/** Hides the databases of tabs behind a cut, so that this tab neither copies nor takes over their nodes ([CUT-1]). */
+/** Hides the databases of tabs behind a cut, so that this tab neither copies nor takes over their nodes. */
 import type { NodeId } from '../core/ids.ts';
 import type { Cuts } from './cuts.ts';
 import type { NodeData, Orphans, StoreHost } from './host.ts';

@@ -1,5 +1,5 @@
 /**
- * Asks the application's hook about each socket, and knows the sockets of each owner ([KEEP-51]).
+ * Asks the application's hook about each socket, and knows the sockets of each owner.
  * The invariant: a socket that an owner has or waits for at `disconnect` does not stay.
  */
 

@@ -20,7 +20,7 @@ export interface SocketAccount extends Account {
   readonly invitationId?: string | undefined;
 }
 
-/** A socket that has named a room to the hook enters no other ([KEEP-83]). `name`: a room's name at the server. */
+/** A socket that has named a room to the hook enters no other. `name`: a room's name at the server. */
 export const mayEnter = (account: SocketAccount | undefined, name: string): boolean =>
   account?.invitationId === undefined || account.invitationId === invitationIdFor(name);
 

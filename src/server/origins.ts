@@ -28,7 +28,7 @@ interface PageRequest {
   readonly headers: { readonly host?: string | undefined; readonly origin?: string | undefined };
 }
 
-/** Lets an allowed page of another origin send its cookies, and read the status ([SIG-40]). Other pages must not learn who is logged in. */
+/** Lets an allowed page of another origin send its cookies, and read the status. Other pages must not learn who is logged in. */
 export function corsHeaders(request: PageRequest, rule: OriginRule): Record<string, string> {
   const { origin } = request.headers;
   if (origin === undefined || checkOrigin(request, rule) !== undefined) return {};

@@ -35,7 +35,7 @@ function silenceErrors() {
   return logged;
 }
 
-test("[KEEP-50] the application keeps its requests and WebSockets, and gets none of the tabs'", async () => {
+test("the application keeps its requests and WebSockets, and gets none of the tabs'", async () => {
   const { server, stopSharing, origin, url } = await application();
   expect((await fetch(url)).status).toBe(418);
   for (const path of ['/sync/', '/sync/?room=lobby', '/?room=3f9'])
@@ -49,7 +49,7 @@ test("[KEEP-50] the application keeps its requests and WebSockets, and gets none
   await expect(TestClient.open(url)).rejects.toThrow('400');
 });
 
-test('[KEEP-51] the hook decides on sockets and on HEAD, and sees no page of another origin', async () => {
+test('the hook decides on sockets and on HEAD, and sees no page of another origin', async () => {
   const admit = vi.fn(byCookie);
   const { service, url, openAs } = await application({ admit });
   await expect(TestClient.open(url, { Origin: 'https://other.example', Cookie: 'ada' })).rejects.toThrow('403');
@@ -61,7 +61,7 @@ test('[KEEP-51] the hook decides on sockets and on HEAD, and sees no page of ano
   expect([await headAs('ada'), await headAs('eve')]).toEqual([200, 403]);
 });
 
-test('[SIG-40] only a page of an allowed origin may read whether its cookie is admitted', async () => {
+test('only a page of an allowed origin may read whether its cookie is admitted', async () => {
   const { url } = await application({ admit: byCookie, origins: ['https://app.example'] });
   const askFrom = async (Origin: string) => {
     const { status, headers } = await fetch(url, { method: 'HEAD', headers: { Origin, Cookie: 'eve' } });
@@ -71,7 +71,7 @@ test('[SIG-40] only a page of an allowed origin may read whether its cookie is a
   expect(await askFrom('https://other.example')).toEqual([403, '*', null]);
 });
 
-test('[KEEP-51] an address has only a limited number of calls of the hook at a time', async () => {
+test('an address has only a limited number of calls of the hook at a time', async () => {
   const answers: ((admitted: false) => void)[] = [];
   const admit = () => new Promise<false>((resolve) => answers.push(resolve));
   const { openAs } = await application({ admit, limits: { connectionsPerAddress: 1 } });
@@ -87,7 +87,7 @@ test.each<[string, () => unknown]>([
   ['names no owner', () => ({ owner: undefined })],
   ['gives an owner to an unnamed room', () => ({ owner: 'ben', roomOwner: 'ada' })],
   ['gives a wrong quota', () => ({ owner: 'ada', quota: { rooms: Number.NaN } })],
-])('[KEEP-51] a hook that %s admits nobody, and is logged', async (_, hook) => {
+])('a hook that %s admits nobody, and is logged', async (_, hook) => {
   const logged = silenceErrors();
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
@@ -97,7 +97,7 @@ test.each<[string, () => unknown]>([
   expect(logged).toHaveBeenCalledOnce();
 });
 
-test("[KEEP-51] disconnect ends an owner's sockets, also one that the hook is admitting", async () => {
+test("disconnect ends an owner's sockets, also one that the hook is admitting", async () => {
   const admit = vi.fn(byCookie);
   const { service, openAs } = await application({ admit });
   const [ada, ben] = [await openAs('ada'), await openAs('ben')];

@@ -1,5 +1,5 @@
 /**
- * Takes the requests of tabs on the HTTP server of an application ([KEEP-50]).
+ * Takes the requests of tabs on the HTTP server of an application.
  * The invariant: the application's listeners get all other requests as before, and none of these.
  */
 import type { EventEmitter } from 'node:events';
@@ -34,7 +34,7 @@ export function sharePort(server: Server, path: string, service: () => Service):
     return true;
   }
 
-  /** A tab that gets no socket asks by HEAD whether its user must log in ([SIG-40]). */
+  /** A tab that gets no socket asks by HEAD whether its user must log in. */
   function takesRequest(request: IncomingMessage, response: ServerResponse): boolean {
     if (request.method !== 'HEAD' || !isFromTab(request, path)) return false;
     const { signaling, accounts } = service();

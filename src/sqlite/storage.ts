@@ -115,7 +115,7 @@ export class SqlStorage implements StoragePort {
       try {
         this.#write(connection, [], [], false);
       } catch (error) {
-        // A full disk stops only writes ([KEEP-34]). An epoch may repeat, since the names of writers are random too.
+        // A full disk stops only writes. An epoch may repeat, since the names of writers are random too.
         if (!this.#disk.mayLackSpace(error)) throw error;
       }
       const known = ['history', 'alive'].flatMap((name) => {

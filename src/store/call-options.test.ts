@@ -4,7 +4,7 @@ import { type CartItems, idOf, isolate, open, ring, within } from './store.fixtu
 
 const all = { r: 1, w: 1, context: 'x', values: true, prefix: 'k', deleted: true, known: [], hold: true, within: 'k' };
 
-test('[API-1] each method refuses the options of the others, and writes nothing', async () => {
+test('each method refuses the options of the others, and writes nothing', async () => {
   const { a } = await ring(1);
   const methods: [own: string[], call: (options: never) => unknown][] = [
     [['r'], (options) => a.get('k', options)],
@@ -29,7 +29,7 @@ test('[API-1] each method refuses the options of the others, and writes nothing'
   expect(a.view().keys).toBe(0);
 });
 
-test('[API-1] a result that is passed for its context hides no other option', async () => {
+test('a result that is passed for its context hides no other option', async () => {
   const { a } = await ring(1);
   const found = await within(a.get('k'));
   await expect(a.update('k', () => [], found as never)).rejects.toThrow(TypeError);
@@ -37,7 +37,7 @@ test('[API-1] a result that is passed for its context hides no other option', as
   await expect(a.delete('k', { ...found, r: 1 })).rejects.toThrow('leave r out');
 });
 
-test('[API-1] a flag is true or false', async () => {
+test('a flag is true or false', async () => {
   const { a } = await ring(1);
   expect(() => a.keys({ deleted: 'false' as never })).toThrow('true or false');
   await expect(a.inspect('k', { values: 1 as never })).rejects.toThrow('true or false');
@@ -54,7 +54,7 @@ test('[REQ-5] an update and a delete read from their own r', async () => {
   expect((await within(a.delete('k', { r: 3 }))).quorum).toBe('under');
 });
 
-test('[INV-5] a readOnly store changes no setting, member or keeper of its room', async () => {
+test('a readOnly store changes no setting, member or keeper of its room', async () => {
   const hub = new MemoryHub();
   const writer = await open(hub);
   const reader = await open(hub, undefined, { readOnly: true });
@@ -64,7 +64,7 @@ test('[INV-5] a readOnly store changes no setting, member or keeper of its room'
   expect(reader.view().ring.history).toBe(history);
 });
 
-test('[API-1] an option of another method may be undefined, as in a wrapper that passes all on', async () => {
+test('an option of another method may be undefined, as in a wrapper that passes all on', async () => {
   const { a } = await ring(1);
   const none = { r: undefined, w: undefined, context: undefined } as never;
   await within(a.put('k', ['tea'], none));

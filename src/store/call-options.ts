@@ -1,4 +1,4 @@
-/** The options that each method of a store obeys. A method refuses all others ([API-1]). */
+/** The options that each method of a store obeys. A method refuses all others. */
 import { checkFlag, checkNames, isObject, optionOf } from '../api/options.ts';
 import type { WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { Context, KeysOptions } from '../api/request-options.ts';

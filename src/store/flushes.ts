@@ -1,4 +1,4 @@
-/** The wait of a store that closes or leaves. The invariant: it does not end while the disk is saving the writes that were called before ([API-33]). */
+/** The wait of a store that closes or leaves. The invariant: it does not end while the disk is saving the writes that were called before. */
 import { abortable } from '../async/abortable.ts';
 
 /** Sends what waits. Resolves when that has ended; undefined if there is nothing to wait for. */

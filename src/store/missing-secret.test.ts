@@ -11,13 +11,13 @@ test.each([
   { room: '~list', ...missing },
   { room: 'list', ...missing },
   { room: 'list', ...missing, ports },
-])('[SEC-40] options without their secret are refused, unless a public room is meant: %#', (options) => {
+])('options without their secret are refused, unless a public room is meant: %#', (options) => {
   expect(() => checkHasSecret(options)).toThrow(/is missing.*allowPublic/);
   expect(() => checkHasSecret({ ...options, allowPublic: true })).not.toThrow();
 });
 
 test.each([{ room: 'kitchen' }, { room: '~list', secret: createSecret() }, { room: '~list', ports }])(
-  '[SEC-40] a public name, a secret, or a transport of its own is enough: %#',
+  'a public name, a secret, or a transport of its own is enough: %#',
   (options) => {
     expect(() => checkHasSecret(options)).not.toThrow();
   },

@@ -1,4 +1,4 @@
-/** A secret that has not loaded must not lead into the public room of the same name ([SEC-40]). */
+/** A secret that has not loaded must not lead into the public room of the same name. */
 import type { StoreOptions } from '../api/api.ts';
 import { optionOf } from '../api/options.ts';
 import { isClosed } from '../room/invitations/invitation-url.ts';

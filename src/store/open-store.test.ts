@@ -32,7 +32,7 @@ test('[SIG-3] a signaling server that refuses an open store is an alarm, for as 
   await until(() => store.view().alarms.length === 0);
 });
 
-test('[API-4] an opening says what it waits for', async () => {
+test('an opening says what it waits for', async () => {
   const waitsFor: string[] = [];
   const hub = new MemoryHub();
   const disk = newDisk();
@@ -43,7 +43,7 @@ test('[API-4] an opening says what it waits for', async () => {
   expect(waitsFor.slice(3)).toEqual(['storage', 'ring']);
 });
 
-test('[API-4] storage that never opens is a StorageError after 60 s, with what to do', async () => {
+test('storage that never opens is a StorageError after 60 s, with what to do', async () => {
   const hub = new MemoryHub();
   class Silent extends MemoryStorage {
     override open(): Promise<never> {
@@ -57,7 +57,7 @@ test('[API-4] storage that never opens is a StorageError after 60 s, with what t
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test('[API-4] a room that no signaling server takes is refused at once', async () => {
+test('a room that no signaling server takes is refused at once', async () => {
   const hub = new MemoryHub();
   await expect(openStore({ ...optionsOn(hub), room: 'r'.repeat(129) })).rejects.toThrow(
     /room must be well-formed text of 1 to 128/,
@@ -65,7 +65,7 @@ test('[API-4] a room that no signaling server takes is refused at once', async (
   await (await within(openStore({ ...optionsOn(hub), room: 'r'.repeat(128) }))).close();
 });
 
-test('[API-1] no two stores have one port at a time; a storage can be opened again', async () => {
+test('no two stores have one port at a time; a storage can be opened again', async () => {
   const hub = new MemoryHub();
   const storage = new MemoryStorage(newDisk());
   const clock = timerClock();
@@ -89,7 +89,7 @@ const thrown = (): never => {
 };
 
 test.each([() => Promise.reject(new Error('EACCES')), thrown])(
-  '[API-4] any error of a storage that opens is a StorageError: %s',
+  'any error of a storage that opens is a StorageError: %s',
   async (open) => {
     const hub = new MemoryHub();
     const storage = new MemoryStorage(newDisk());
@@ -102,7 +102,7 @@ test.each([() => Promise.reject(new Error('EACCES')), thrown])(
   },
 );
 
-test('[API-4] an opening on a disk that takes nothing ends with the cause', async () => {
+test('an opening on a disk that takes nothing ends with the cause', async () => {
   const disk = newDisk();
   disk.fill();
   const opening = within(openStore(optionsOn(new MemoryHub(), disk)));
@@ -123,7 +123,7 @@ test('[STO-30] a member opens though its full disk refuses a change of the ring'
   await store.close();
 });
 
-test('[API-3] a database that cannot be deleted makes leave() reject with a StorageError', async () => {
+test('a database that cannot be deleted makes leave() reject with a StorageError', async () => {
   const hub = new MemoryHub();
   const storage = new MemoryStorage(newDisk());
   const store = await open(hub, undefined, { ports: { transport: hub.transport(), storage } });
@@ -134,16 +134,13 @@ test('[API-3] a database that cannot be deleted makes leave() reject with a Stor
   });
 });
 
-test.each([Math.random, () => Number.NaN, 7])(
-  '[API-1] [VER-1] an invalid source of seeds is refused: %s',
-  async (random) => {
-    const { ports, ...options } = optionsOn(new MemoryHub());
-    const opening = Reflect.apply(openStore, undefined, [{ ...options, ports: { ...ports, random } }]);
-    await expect(within(opening)).rejects.toThrow(/^openStore: ports\.random must be .* whole numbers/);
-  },
-);
+test.each([Math.random, () => Number.NaN, 7])('[VER-1] an invalid source of seeds is refused: %s', async (random) => {
+  const { ports, ...options } = optionsOn(new MemoryHub());
+  const opening = Reflect.apply(openStore, undefined, [{ ...options, ports: { ...ports, random } }]);
+  await expect(within(opening)).rejects.toThrow(/^openStore: ports\.random must be .* whole numbers/);
+});
 
-test('[API-3] a signal that closes a store leaves no unhandled rejection', async () => {
+test('a signal that closes a store leaves no unhandled rejection', async () => {
   const hub = new MemoryHub();
   const storage = new MemoryStorage(newDisk());
   const stop = new AbortController();
@@ -160,12 +157,12 @@ test.each([
   [{ transport: new MemoryHub().transport() }, /ports\.storage must be .* indexedDB/],
   [{ transport: new MemoryHub() }, /ports\.transport must be an object with start\(\)/],
   [{ transport: new MemoryHub().transport(), storage: newDisk() }, /ports\.storage must be an object with open\(\)/],
-])('[API-1] a port that is none, or that this host lacks, is a TypeError that names it: %#', async (ports, saying) => {
+])('a port that is none, or that this host lacks, is a TypeError that names it: %#', async (ports, saying) => {
   const opening = Reflect.apply(openStore, undefined, [{ room: 'r', signaling: 'ws://localhost:1', ports }]);
   await expect(opening).rejects.toThrow(saying);
 });
 
-test('[API-30] a badge that loads late gets the error of the last opening, once', async () => {
+test('a badge that loads late gets the error of the last opening, once', async () => {
   const fail = () => openStore({ room: '' }).catch((error: unknown) => error);
   const error = await fail();
   expect([takeFailure(), takeFailure()]).toEqual([error, undefined]);

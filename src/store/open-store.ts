@@ -1,6 +1,6 @@
 /**
  * The opening of a store. The invariant: an opening that fails or is aborted, at whatever moment, leaves nothing
- * behind ([API-3]).
+ * behind.
  */
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
@@ -36,7 +36,7 @@ export async function openStore(given: StoreOptions<unknown>): Promise<Store<unk
   try {
     return await openInTurn(given);
   } catch (error) {
-    // A badge has no store yet, and the caller may catch the error ([API-30]).
+    // A badge has no store yet, and the caller may catch the error.
     if (!given?.signal?.aborted) announceFailure(error);
     throw error;
   }

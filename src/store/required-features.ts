@@ -1,4 +1,4 @@
-/** The features that a store needs of its browser. The invariant: a missing one is named before anything is opened ([API-12]). */
+/** The features that a store needs of its browser. The invariant: a missing one is named before anything is opened. */
 import { supportedBrowsers } from '../api/browsers.ts';
 import { UnsupportedError } from '../api/errors.ts';
 

@@ -10,10 +10,10 @@ test.each([
   ['./', 'wss://shop.example/list/'],
   ['/', 'wss://shop.example/'],
   ['wss://signal.example', 'wss://signal.example/'],
-])('[SIG-45] a page below a path that names %j dials %s', (named, server) => {
+])('a page below a path that names %j dials %s', (named, server) => {
   expect(serverFor(named)).toBe(server);
 });
 
-test('[SIG-45] a page that names no address is told where to mend it', () => {
+test('a page that names no address is told where to mend it', () => {
   expect(() => serverFor('wss://')).toThrow('<meta name="tabring-signaling">');
 });

@@ -1,4 +1,4 @@
-/** The default of the option `signaling` ([SIG-45]). `tabring check` follows the same rule. */
+/** The default of the option `signaling`. `tabring check` follows the same rule. */
 
 export const signalingMeta = 'tabring-signaling';
 

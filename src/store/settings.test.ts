@@ -44,7 +44,7 @@ test.each([
   [{ replication: { n: 0 } }, /replication\.n/],
   [{ replication: { n: 2, r: 3 } }, /replication\.r/],
   [{ replication: { w: 1.5 } }, /replication\.w/],
-])('[API-1] an option out of its bounds is a TypeError that names it: %j', (change, name) => {
+])('an option out of its bounds is a TypeError that names it: %j', (change, name) => {
   expect(() => settled({ ...good, ...change })).toThrow(TypeError);
   expect(() => settled({ ...good, ...change })).toThrow(name);
 });
@@ -78,7 +78,7 @@ test.each<[string, unknown, string | undefined]>([
   ['https://shop.example/', '127.0.0.1:7420', undefined],
   ['https://shop.example/', '', undefined],
   ['https://shop.example/', null, undefined],
-])('[SIG-45] at %s, the option %j names the server %s', (page, signaling, server) => {
+])('at %s, the option %j names the server %s', (page, signaling, server) => {
   vi.stubGlobal('location', new URL(page));
   onTestFinished(() => void vi.unstubAllGlobals());
   const read = () => asGiven(Object({ room: 'r', signaling })).signaling;
@@ -123,24 +123,21 @@ test.each([
   [JSON.parse('{"iceTransportPolicy":"none"}'), /iceTransportPolicy/],
   [JSON.parse('{"join":"later"}'), /join/],
   [JSON.parse('{"signal":{}}'), /signal/],
-])(
-  '[API-1] what the signaling server, the browser or a peer would refuse later is a TypeError now: %j',
-  (change, name) => {
-    expect(() => settled({ ...good, ...change })).toThrow(TypeError);
-    expect(() => settled({ ...good, ...change })).toThrow(name);
-  },
-);
+])('what the signaling server, the browser or a peer would refuse later is a TypeError now: %j', (change, name) => {
+  expect(() => settled({ ...good, ...change })).toThrow(TypeError);
+  expect(() => settled({ ...good, ...change })).toThrow(name);
+});
 
 test.each([
   [{ secert: createSecret() }, 'openStore: options must not have "secert": did you mean secret?'],
   [Object.create({ singal: 1 }), 'openStore: options must not have "singal": did you mean signal?'],
   [{ iceservers: [] }, 'openStore: options must not have "iceservers": did you mean iceServers?'],
   [{ underquorum: 'reject' }, 'openStore: options must not have "underquorum": did you mean underQuorum?'],
-])('[API-1] [SEC-1] an option that is none is refused, with the nearest that there is: %j', (more, message) => {
+])('[SEC-1] an option that is none is refused, with the nearest that there is: %j', (more, message) => {
   expect(() => asGiven(Object.assign(more, good))).toThrow(new TypeError(message));
 });
 
-test('[API-1] [SIG-1] a room has a name that the signaling server takes, and no other', () => {
+test('[SIG-1] a room has a name that the signaling server takes, and no other', () => {
   const join = (room: string) =>
     parseClientMessage(JSON.stringify(joinOf({ room, id: 'aaaaaaaaaaaa', instance: 'i' })));
   for (const room of ['r', 'r'.repeat(128), '💡', '']) {
@@ -152,13 +149,13 @@ test('[API-1] [SIG-1] a room has a name that the signaling server takes, and no 
   expect(join('r'.repeat(129))).toBeUndefined();
 });
 
-test('[API-1] an option is read only once', () => {
+test('an option is read only once', () => {
   const zones = ['here', '\ud800'];
   const options = Object.defineProperty({ ...good }, 'zone', { get: () => zones.shift() });
   expect(settled(options).zone).toBe('here');
 });
 
-test('[API-1] ICE servers that this browser refuses are a TypeError with its words', () => {
+test('ICE servers that this browser refuses are a TypeError with its words', () => {
   const iceServers = [{ urls: 'turn:example.org', username: 'u', credential: 'c' }];
   const given = asGiven({ ...good, iceServers });
   for (const server of iceServers) server.credential = '';
@@ -183,7 +180,7 @@ test('[API-1] ICE servers that this browser refuses are a TypeError with its wor
 test.each([
   new DOMException('Cannot create so many PeerConnections', 'UnknownError'),
   new TypeError('WebRTC is turned off'),
-])('[NET-31] valid ICE servers are accepted while each connection fails with %s', (error) => {
+])('valid ICE servers are accepted while each connection fails with %s', (error) => {
   vi.stubGlobal(
     'RTCPeerConnection',
     class {

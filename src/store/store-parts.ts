@@ -342,7 +342,7 @@ const hasNetwork = (): boolean => globalThis.navigator?.onLine !== false;
 const diskRefusals: readonly string[] = ['storage-full', 'storage-failed', 'storage-lost'];
 const diskLosses: readonly string[] = ['records-lost', 'storage-cleared'];
 
-/** The other devices are closed, as they mostly are. That is no error ([SYNC-11]). */
+/** The other devices are closed, as they mostly are. That is no error. */
 function isAloneOnline(transport: TransportPort): boolean {
   const isLinked = transport.links().some(({ state }) => state === 'open' || state === 'cut');
   return reachesRoom(transport) && !isLinked && !transport.unlinked?.().length;

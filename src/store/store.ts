@@ -67,7 +67,7 @@ type WriteOptions = RequestOptions & { context?: Context; w?: number };
 
 /**
  * Methods that encode or decode take the codec as a last parameter, which is not public. Components that share a store
- * pass their own ([BIND-2]).
+ * pass their own.
  */
 export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #codec: Codec<T>;

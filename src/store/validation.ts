@@ -1,4 +1,4 @@
-/** Checks the arguments of a store's methods. Input that no peer would accept is refused before anything is sent or stored ([KEY-1], [API-1]). */
+/** Checks the arguments of a store's methods. Input that no peer would accept is refused before anything is sent or stored ([KEY-1]). */
 
 import type { Codec } from '../api/api.ts';
 import { encodedWithin } from '../api/codec.ts';

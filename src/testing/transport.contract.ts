@@ -193,7 +193,7 @@ export const transportContract: readonly Scenario[] = [
     },
   },
   {
-    title: '[API-3] a transport that was stopped before its start meets no peer',
+    title: 'a transport that was stopped before its start meets no peer',
     async run(world) {
       const first = new Station(world.transport(), a);
       await first.transport.introduced();
@@ -251,7 +251,7 @@ export const transportContract: readonly Scenario[] = [
     },
   },
   {
-    title: '[MON-3] payloads go beside the messages, and through no cut',
+    title: 'payloads go beside the messages, and through no cut',
     async run(world) {
       const [first, second] = await pairOf(world);
       const question = utf8Of('{"type":"ask"}');

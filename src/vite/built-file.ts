@@ -1,4 +1,4 @@
-/** Gives the files of a build the revisions by which its service worker verifies them ([APP-20]). */
+/** Gives the files of a build the revisions by which its service worker verifies them. */
 import { createHash } from 'node:crypto';
 import { isPage, revisionLength, stampName } from '../wire/revision.ts';
 

@@ -14,7 +14,7 @@ function folderWith(files: Record<string, string>): string {
   return folder;
 }
 
-test('[APP-1] the worker stores the files that a host serves, and the build names one that is too large', () => {
+test('the worker stores the files that a host serves, and the build names one that is too large', () => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
   onTestFinished(() => warn.mockRestore());
   const names = ['index.html', 'a/100% #1@2x.png', 'a/main.js.map', '.vite/manifest.json', '_headers', 'offline.js'];
@@ -26,7 +26,7 @@ test('[APP-1] the worker stores the files that a host serves, and the build name
   expect(warn.mock.calls).toEqual([[expect.stringContaining('film.mp4')]]);
 });
 
-test('[APP-1] only other content makes a new version', () => {
+test('only other content makes a new version', () => {
   const [one, same, other] = ['tea', 'tea', 'rum'].map((text) => filesOfPage(folderWith({ 'index.html': text })));
   expect(same).toEqual(one);
   expect(other).not.toEqual(one);
@@ -39,7 +39,7 @@ test.each([
   ],
   ['index.html', 'STAMP<header>$&</header>'],
   ['row.html', '<tr></tr>'],
-])('[APP-20] %s is stamped as %j, also by a second run', (name, expected) => {
+])('%s is stamped as %j, also by a second run', (name, expected) => {
   const folder = folderWith({ [name]: expected.replace('STAMP', '') });
   const files = filesOfPage(folder);
   expect(filesOfPage(folder)).toEqual(files);
@@ -47,7 +47,7 @@ test.each([
   expect(readFileSync(join(folder, name), 'utf8')).toBe(expected.replace('STAMP', stamp));
 });
 
-test('[APP-20] settings, copies from public/ and the files of the option are editable', () => {
+test('settings, copies from public/ and the files of the option are editable', () => {
   const built = ['a.css', 'b.css', 'brand.json', 'env-config.js', 'main.js', 'src/config.js'].map((name) => [
     `dist/${name}`,
     '',

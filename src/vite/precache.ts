@@ -1,4 +1,4 @@
-/** Gives a built page a service worker that stores all its files ([APP-1]). */
+/** Gives a built page a service worker that stores all its files. */
 
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -37,7 +37,7 @@ export function signalingPlugin(withKeeper?: (config: KeeperConfig) => StartSign
   };
 }
 
-/** By this header, a tab that gets no socket tells a signaling server from a plain file server ([SIG-32]). */
+/** By this header, a tab that gets no socket tells a signaling server from a plain file server. */
 function markAnswers(vite: ViteServer): void {
   vite.middlewares?.use((request, response, next) => {
     if (memberOf(request, 'method') === 'HEAD' && response instanceof ServerResponse)

@@ -26,7 +26,7 @@ const needsNoCheck = (message: Message): boolean =>
   message.type === 'unsynced' ||
   (message.type === 'store' && message.reason === 'put');
 
-/** Whether each peer would take the message. If not, it is a fault of this node, and is not sent ([API-1]). */
+/** Whether each peer would take the message. If not, it is a fault of this node, and is not sent. */
 export const isSendable = (message: Message, bytes: Uint8Array): boolean =>
   bytes.length <= limits.messageBytes && (needsNoCheck(message) || parsed(message.type, message) !== undefined);
 

@@ -13,7 +13,7 @@ const digest = {
 };
 const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value));
 
-test('[MON-3] questions and answers arrive as they were, without unknown fields', () => {
+test('questions and answers arrive as they were, without unknown fields', () => {
   expect(decodePayload(whatDoYouSee)).toEqual({ type: 'ask' });
   expect(decodePayload(encodeDigest(digest))).toEqual({ type: 'digest', digest });
   expect(decodePayload(bytesOf({ type: 'digest', digest: { ...digest, later: 1 }, later: 1 }))).toEqual({
@@ -22,7 +22,7 @@ test('[MON-3] questions and answers arrive as they were, without unknown fields'
   });
 });
 
-test('[MON-3] the answer for a room that is too large has a part of it', () => {
+test('the answer for a room that is too large has a part of it', () => {
   const members = Array.from({ length: 3000 }, (_, at) => member(at));
   const hints = members.map(({ id }) => ({ for: id, held: 1_000_000 }));
   const bytes = encodeDigest({ ...digest, members, hints });
@@ -31,7 +31,7 @@ test('[MON-3] the answer for a room that is too large has a part of it', () => {
   expect(decoded?.type === 'digest' && decoded.digest.members.length).toBeGreaterThan(200);
 });
 
-test('[MON-3] a malformed or too large payload is refused, and throws nothing', () => {
+test('a malformed or too large payload is refused, and throws nothing', () => {
   const changes = [
     { keys: -1 },
     { keys: 0.5 },
@@ -48,7 +48,7 @@ test('[MON-3] a malformed or too large payload is refused, and throws nothing', 
   expect(decodePayload(bytesOf({ type: 'ask', more: 'x'.repeat(65_536) }))).toBeUndefined();
 });
 
-test('[MON-3] commits that are too many for one answer are left out', () => {
+test('commits that are too many for one answer are left out', () => {
   const commit = (count: number) => ({
     key: 'k',
     dots: Array.from({ length: count }, (_, at) => `aaaaaaaaaaaa.1:${at}`),

@@ -1,5 +1,5 @@
 /**
- * The question for a node's view, and its answer ([MON-3]): payloads between the ends of a link, beside the core's messages.
+ * The question for a node's view, and its answer: payloads between the ends of a link, beside the core's messages.
  * The invariant: an answer has at most 64 KiB and 1,000 members. A longer one is refused, and of a larger room a part is sent.
  */
 

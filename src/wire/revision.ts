@@ -1,5 +1,5 @@
 /**
- * Tells the files of a build from other answers of its host ([APP-20]). The build, the service worker and `tabring check` share these rules.
+ * Tells the files of a build from other answers of its host. The build, the service worker and `tabring check` share these rules.
  * A file's revision is the beginning of its SHA-256. Hosts add scripts to HTML and minify it, so a page also names its revision in a stamp.
  */
 

@@ -1,5 +1,5 @@
 /**
- * The payloads by which a tab reads a room's snapshots from its keeper ([DAY-4]). The invariant: each question says where to go on, so the
+ * The payloads by which a tab reads a room's snapshots from its keeper. The invariant: each question says where to go on, so the
  * keeper remembers nothing, and a question may be repeated on another link.
  * Types and fields say `day` for a snapshot.
  */

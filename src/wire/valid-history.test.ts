@@ -43,7 +43,7 @@ const unsound: [string, object][] = [
   ['an event that was there before', join(3, b)],
 ];
 
-test.each(unsound)('[RING-10] [API-1] %s is left out of a history, and the rest stands', (_, event) => {
+test.each(unsound)('[RING-10] %s is left out of a history, and the rest stands', (_, event) => {
   const late = { stamp: [5, b], kind: 'leave', node: b };
   const given = [...sound, event, late];
   expect(soundHistory(given)).toEqual({ events: [...sound, late], unsound: 1 });

@@ -8,7 +8,7 @@ import { TabringProvider } from './provider.ts';
 const seenBy = (reader: Editor, { doc }: Pick<Editor, 'doc'>) =>
   reader.provider.awareness.getStates().get(doc.clientID);
 
-test('[YJS-8] a state goes with its tab in a partition, and is back with it', async () => {
+test('a state goes with its tab in a partition, and is back with it', async () => {
   const { a, b, opened } = await ring(2);
   const ada = await editorOf(a);
   ada.provider.awareness.setLocalStateField('user', { name: 'Åda 🫖', colour: undefined });
@@ -26,7 +26,7 @@ test('[YJS-8] a state goes with its tab in a partition, and is back with it', as
   await until(() => seenBy(ben, ada) === undefined, 1000);
 });
 
-test('[YJS-8] a state that is too large travels without its longest field, and the tab is told once', async () => {
+test('a state that is too large travels without its longest field, and the tab is told once', async () => {
   const { a, b } = await ring(2);
   const [ada, ben] = [await editorOf(a), await editorOf(b)];
   for (const cursor of [1, 2])
@@ -38,7 +38,7 @@ test('[YJS-8] a state that is too large travels without its longest field, and t
   await until(() => seenBy(ben, ada)?.picture !== undefined);
 });
 
-test("[YJS-8] destroy() takes the tab's state from the others, and leaves a given awareness alive", async () => {
+test("destroy() takes the tab's state from the others, and leaves a given awareness alive", async () => {
   const { a, b } = await ring(2);
   const doc = newDoc();
   const awareness = new Awareness(doc);
@@ -52,7 +52,7 @@ test("[YJS-8] destroy() takes the tab's state from the others, and leaves a give
   await until(() => seenBy(ben, { doc }) === undefined, 1000);
 });
 
-test('[YJS-8] states of other documents, and unreadable ones, are left out', async () => {
+test('states of other documents, and unreadable ones, are left out', async () => {
   const { a, b } = await ring(2);
   const ben = await editorOf(b);
   new TabringProvider(a, 'other', newDoc()).awareness.setLocalState({ name: 'Ada' });

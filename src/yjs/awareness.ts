@@ -1,4 +1,4 @@
-/** Awareness as presence: each tab publishes the awareness update of its own client, and the store says who is here ([YJS-8]). */
+/** Awareness as presence: each tab publishes the awareness update of its own client, and the store says who is here. */
 
 import {
   type Awareness,

@@ -1,4 +1,4 @@
-/** The updates of this tab on their way into the store. The invariant: an update waits here until it has a receipt ([YJS-7]). */
+/** The updates of this tab on their way into the store. The invariant: an update waits here until it has a receipt. */
 import type { Doc } from 'yjs';
 import { retryDelay } from '../core/basics/retry-policy.ts';
 import { ValueTooLargeError } from '../index.ts';

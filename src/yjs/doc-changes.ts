@@ -1,5 +1,5 @@
 /**
- * Finds each change of a document that has not come from the store ([YJS-16]). Yjs's update event is not enough: if a listener of the
+ * Finds each change of a document that has not come from the store. Yjs's update event is not enough: if a listener of the
  * application throws, Yjs skips the other listeners, and emits no update ever again. So the changes of a transaction without that
  * event are read from the document, and `check` compares the whole document with what was heard.
  */

@@ -24,6 +24,6 @@ export const limits = {
   /** [PUT-18] While so many batches wait for their receipts, further edits share one batch in each such time. */
   batchesAtOnce: 4,
   paceMs: 100,
-  /** [YJS-8] The awareness states of several documents take at most this much of a tab's presence together. */
+  /** The awareness states of several documents take at most this much of a tab's presence together. */
   awarenessBytes: 2048,
 } as const;

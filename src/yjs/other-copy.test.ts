@@ -13,7 +13,7 @@ function docOfOtherCopy() {
 
 const cure = expect.objectContaining({ message: expect.stringMatching(/second copy of Yjs.*await import\('yjs'\)/) });
 
-test('[YJS-17] a reader is told once of the cause and the cure, by an event and on the console', async () => {
+test('a reader is told once of the cause and the cure, by an event and on the console', async () => {
   const { a } = await ring(1);
   const ada = await editorOf(a);
   await ada.type('tea');
@@ -24,13 +24,13 @@ test('[YJS-17] a reader is told once of the cause and the cure, by an event and 
   expect(logged).toHaveBeenCalledWith(cure);
 });
 
-test('[YJS-17] a seed is misread too', async () => {
+test('a seed is misread too', async () => {
   const { a } = await ring(1);
   const job = await editorOf(a, {}, docOfOtherCopy().doc, { seed: (doc) => doc.getText().insert(0, 'Hi') });
   expect(job.errors).toEqual([cure]);
 });
 
-test('[YJS-17] a program that only writes keeps working, and its compactions lose no text', async () => {
+test('a program that only writes keeps working, and its compactions lose no text', async () => {
   const { a } = await ring(1);
   const job = await editorOf(a, {}, docOfOtherCopy().doc);
   const line = longText(1500);
@@ -44,7 +44,7 @@ test('[YJS-17] a program that only writes keeps working, and its compactions los
   expect((await editorOf(a)).read() === line.repeat(10)).toBe(true);
 });
 
-test("[YJS-17] such a program does not free others' text that its document misreads", async () => {
+test("such a program does not free others' text that its document misreads", async () => {
   const { a } = await ring(1);
   const [job, ada] = [await editorOf(a, {}, docOfOtherCopy().doc), await editorOf(a)];
   await job.type('log');

@@ -1,4 +1,4 @@
-/** Yjs tells its types apart by their classes. So a `Doc` of another copy of Yjs misreads the updates that this copy applies ([YJS-17]). */
+/** Yjs tells its types apart by their classes. So a `Doc` of another copy of Yjs misreads the updates that this copy applies. */
 import { Doc, getState, parseUpdateMetaV2 } from 'yjs';
 
 export const isOfOtherCopy = (doc: object): boolean => !(doc instanceof Doc);

@@ -149,7 +149,7 @@ test('[YJS-4] an update of 3 MB reaches the other tabs of a sealed room, and out
   expect((await editorOf(other)).read() === ada.read()).toBe(true);
 });
 
-test('[FILE-5] a restore replaces an edited document, and brings a deleted one back', async () => {
+test('a restore replaces an edited document, and brings a deleted one back', async () => {
   const { a } = await ring(1);
   const visit = async (typed = ''): Promise<string> => {
     const { type, read, provider } = await editorOf(a);
@@ -204,7 +204,7 @@ test('[YJS-4] an update above the limit of a document is refused, and the stored
 test.each([
   ['an undo of the edit', 0, (_: unknown, history: UndoManager) => history.undo()],
   ['a delete of earlier content', 30_000_000, (map: YMap<Uint8Array>) => map.delete('old')],
-])('[YJS-4] [SYNC-18] a document that is too large stores again after %s', async (_, oldBytes, makeRoom) => {
+])('[YJS-4] a document that is too large stores again after %s', async (_, oldBytes, makeRoom) => {
   const { a } = await ring(1);
   const ada = await editorOf(a);
   const map = ada.doc.getMap<Uint8Array>('files');
@@ -221,7 +221,7 @@ test.each([
   expect([ben.read(), [...ben.doc.getMap('files').keys()]]).toEqual(['tea', [...map.keys()]]);
 });
 
-test('[SYNC-7] whenSynced waits for an edit of the same task', async () => {
+test('whenSynced waits for an edit of the same task', async () => {
   const { a, opened } = await ring(2);
   const ada = await editorOf(a);
   isolate(opened, a);
@@ -234,7 +234,7 @@ test('[SYNC-7] whenSynced waits for an edit of the same task', async () => {
   await until(() => done.mock.calls.length > 0);
 });
 
-test('[YJS-7] edits that a full disk refuses are stored when it has room', async () => {
+test('edits that a full disk refuses are stored when it has room', async () => {
   const disk = newDisk();
   const store = await open(new MemoryHub(), disk);
   const ada = await editorOf(store);
@@ -251,7 +251,7 @@ test('[YJS-7] edits that a full disk refuses are stored when it has room', async
   expect((await textOn(disk)) === ada.read()).toBe(true);
 });
 
-test('[YJS-7] an edit that the store refuses is unsynced until it is stored', async () => {
+test('an edit that the store refuses is unsynced until it is stored', async () => {
   const { a } = await ring(2);
   const put = vi.fn(a.bytes.put).mockRejectedValueOnce(new OverloadedError('busy'));
   const ada = await editorOf(a, { put });
@@ -264,7 +264,7 @@ test('[YJS-7] an edit that the store refuses is unsynced until it is stored', as
   expect(await within(writes)).toBe(2);
 });
 
-test('[YJS-7] after its watch was refused, a provider calls no edit stored or synced', async () => {
+test('after its watch was refused, a provider calls no edit stored or synced', async () => {
   const { a } = await ring(1);
   for (let at = 0; at < 500; at++)
     a.bytes.watchPrefix('yjs/other/', { hold: true, within: 'yjs/' })[Symbol.asyncIterator]();
@@ -278,7 +278,7 @@ test('[YJS-7] after its watch was refused, a provider calls no edit stored or sy
   expect(openSync(a).snapshot().unsynced).toBe(0);
 });
 
-test('[YJS-7] a store that closes first stores the edits that wait', async () => {
+test('a store that closes first stores the edits that wait', async () => {
   const disk = newDisk();
   const ada = await editorOf(await open(new MemoryHub(), disk));
   ada.text.insert(0, 'tea');
@@ -308,7 +308,7 @@ test('[YJS-1] a provider that ends at once stores only the new part of its docum
   expect((await editorOf(a)).read()).toBe(text.toString());
 });
 
-test('[YJS-7] a value that is no update is reported, and neither stops the document nor is deleted', async () => {
+test('a value that is no update is reported, and neither stops the document nor is deleted', async () => {
   const { a } = await ring(1);
   const ada = await editorOf(a);
   await within(a.put('yjs/notes/3', ['no update']));
@@ -319,7 +319,7 @@ test('[YJS-7] a value that is no update is reported, and neither stops the docum
   for (const key of ['3', 'title']) expect((await within(a.get(`yjs/notes/${key}`))).values).toHaveLength(1);
 });
 
-test('[YJS-7] an observer that throws stops no later update', async () => {
+test('an observer that throws stops no later update', async () => {
   const { a, b } = await ring(2);
   const [ada, ben] = [await editorOf(a), await editorOf(b)];
   ben.text.observe(nobody);
@@ -328,7 +328,7 @@ test('[YJS-7] an observer that throws stops no later update', async () => {
   expect(ben.errors).not.toEqual([]);
 });
 
-test('[YJS-9] a page that does not import the provider loads none of it, nor Yjs', async () => {
+test('a page that does not import the provider loads none of it, nor Yjs', async () => {
   const filesOf = async (entry: string): Promise<string[]> => {
     const { metafile } = await build({
       entryPoints: [`${import.meta.dirname}/${entry}`],

@@ -246,7 +246,7 @@ export class TabringProvider {
     this.#showStatus();
   };
 
-  /** Stops bringing the edits of other tabs, and sharing cursors. The edits of this tab are still stored, and reach the room ([YJS-10]). */
+  /** Stops bringing the edits of other tabs, and sharing cursors. The edits of this tab are still stored, and reach the room. */
   readonly disconnect = (): void => {
     if (!this.#destroyed) void this.#flushQuietly();
     if (!this.#batches.needsLog) this.#endWatch();

@@ -8,7 +8,7 @@ import { useDocument } from './react.ts';
 
 type Props = { store?: Store<unknown>; name: string };
 
-test('[YJS-11] a component has the document of its name, and its last edits outlast it', async () => {
+test('a component has the document of its name, and its last edits outlast it', async () => {
   const { a: store } = await ring(1);
   const { component, now, returned } = using((props: Props) => ({
     ...useDocument(props.store, props.name),
@@ -36,7 +36,7 @@ test('[YJS-11] a component has the document of its name, and its last edits outl
   expect(now().error).toBeInstanceOf(ClosedError);
 });
 
-test('[YJS-15] [BIND-11] a component of an earlier version becomes outdated, and inline options keep its provider', async () => {
+test('[YJS-15] a component of an earlier version becomes outdated, and inline options keep its provider', async () => {
   const { a: store } = await ring(1);
   const opening = { store, retry: () => undefined };
   const older = using(() => useDocument(opening, 'notes', { version: 1 }));

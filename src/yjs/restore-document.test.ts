@@ -50,7 +50,7 @@ const correct = (old: string, by: string) => (text: Y.Text) => {
 
 const wipe = (text: Y.Text) => text.delete(0, text.length);
 
-test('[BACK-4] formats, embeds, XML and nested types come back after each wipe, once', async () => {
+test('formats, embeds, XML and nested types come back after each wipe, once', async () => {
   const room = new Room();
   const backup = room.edit((text, doc) => {
     text.insert(0, 'Green 🍵 tea');
@@ -80,7 +80,7 @@ test('[BACK-4] formats, embeds, XML and nested types come back after each wipe, 
 test.each([
   ['paragraph', 'missing'],
   ['image', 'changed'],
-])('[BACK-4] a document with only an empty %s is %s', async (name, state) => {
+])('a document with only an empty %s is %s', async (name, state) => {
   const room = new Room();
   const backup = room.edit((text) => text.insert(0, 'tea'));
   const element = new Y.XmlElement(name);
@@ -90,7 +90,7 @@ test.each([
   expect([room.text(), room.doc().getXmlFragment('xml').length]).toEqual(['tea', 0]);
 });
 
-test('[BACK-4] the correction of an offline device keeps its place in a replaced document', async () => {
+test('the correction of an offline device keeps its place in a replaced document', async () => {
   const room = new Room();
   const backup = room.edit((text) => text.insert(0, 'Take 5 mg on Monday.'));
   const phone = new Room(room.edit(correct('5', '2')));
@@ -112,7 +112,7 @@ const rewrite = (wanted: string) => (text: Y.Text) => {
 
 const wordsFrom = (...units: string[]) => fc.string({ unit: fc.constantFrom(...units), minLength: 1, maxLength: 5 });
 
-test('[BACK-4] no edit that follows a restore undoes it', async () => {
+test('no edit that follows a restore undoes it', async () => {
   const steps = fc.array(fc.tuple(wordsFrom('1', '2', ' '), fc.nat(4)), { minLength: 6, maxLength: 6 });
   const property = fc.property(steps, async (steps) => {
     const [room, backups] = [new Room(), [] as DocumentValues[]];
@@ -149,7 +149,7 @@ test('[BACK-7] successive restores that lose to a concurrent one leave none of t
   expect(room.text()).toBe('Stop');
 });
 
-test('[BACK-4] a long document that was deleted comes back', async () => {
+test('a long document that was deleted comes back', async () => {
   const long = 'tea '.repeat(70_000);
   const backup = new Room().edit((text) => text.insert(0, long));
   const room = new Room(new Map([[`${prefix}deleted-1`, [new Uint8Array()]]]));
@@ -198,7 +198,7 @@ function shownBy(keys: DocumentValues | undefined) {
 
 const hasText = (backup: DocumentValues): boolean => new Room(backup).text() !== '';
 
-test('[BACK-4] after any edits and restores, a restore gives exactly the backup, and a second one writes nothing', async () => {
+test('after any edits and restores, a restore gives exactly the backup, and a second one writes nothing', async () => {
   const property = fc.property(editsOf([...ofText, ...ofMap]), fc.nat(), async (edits, pick) => {
     const room = new Room();
     const backups = [new Room().edit((text) => text.insert(0, 'of another room'))];
@@ -229,7 +229,7 @@ test('[BACK-7] two devices that restore any two backups apart end with one of th
   await fc.assert(property, { seed: 1, numRuns: 100 });
 });
 
-test('[BACK-4] the backup of an empty document undoes a restore', async () => {
+test('the backup of an empty document undoes a restore', async () => {
   const room = new Room();
   const [full, empty] = [room.edit(rewrite('Tea')), room.edit(wipe)];
   await room.restore(full);

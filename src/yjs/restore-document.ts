@@ -1,4 +1,4 @@
-/** Compares a document with its backup, and restores it by one new update ([BACK-4]). */
+/** Compares a document with its backup, and restores it by one new update. */
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import {

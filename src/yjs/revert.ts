@@ -1,5 +1,5 @@
 /**
- * Makes a document show exactly what a backup shows ([BACK-4]). Content that both share keeps its ids, so the edits of an offline device
+ * Makes a document show exactly what a backup shows. Content that both share keeps its ids, so the edits of an offline device
  * still find their place. Later content is deleted, and deleted content is copied, since Yjs cannot undo a deletion.
  */
 import { createID, type Doc, getItemCleanEnd, getItemCleanStart, type Item, type Transaction } from 'yjs';

@@ -20,7 +20,7 @@ const mistakes: Record<string, (editor: Editor, history: UndoManager) => unknown
   'an undo': (_, history) => history.undo(),
 };
 
-test.each(Object.entries(mistakes))('[BACK-13] undo and redo stop at the restore of %s', async (_, mistake) => {
+test.each(Object.entries(mistakes))('undo and redo stop at the restore of %s', async (_, mistake) => {
   const editor = await editorOf(await open(new MemoryHub(), newDisk()));
   const { doc, text, store, provider } = editor;
   const history = new UndoManager([text, doc.getXmlFragment('xml')], { captureTimeout: 0 });

@@ -1,5 +1,5 @@
 /**
- * Undo and redo stop at a restore ([BACK-13]). A restore brings content back as a copy, which an `UndoManager` does not recognize. So an
+ * Undo and redo stop at a restore. A restore brings content back as a copy, which an `UndoManager` does not recognize. So an
  * earlier step would insert that content again, or mix an older version into it.
  */
 import { type Doc, type Snapshot, snapshot, type Transaction, UndoManager } from 'yjs';

@@ -12,14 +12,14 @@ export class UnsyncedEdits {
     this.#prefix = prefix;
   }
 
-  /** The tab has edits without a receipt. They count as one unsynced key, the prefix, and the store calls `flush` before it closes ([YJS-7]). */
+  /** The tab has edits without a receipt. They count as one unsynced key, the prefix, and the store calls `flush` before it closes. */
   begin(flush: () => Promise<void>): void {
     if (this.#stopFlushing) return;
     this.#stopFlushing = attachmentsOf(this.#store).beforeClose(flush);
     this.#count(1);
   }
 
-  /** Whether the edits are too large for the document. The sync state then says that saving has stopped ([SYNC-18]). */
+  /** Whether the edits are too large for the document. The sync state then says that saving has stopped. */
   setRefused(isRefused: boolean): void {
     attachmentsOf(this.#store)
       .unsynced()

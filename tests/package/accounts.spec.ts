@@ -259,7 +259,7 @@ test('[SEC-25] [SEC-27] a list outlasts a restore from before an unshare, and th
   });
 });
 
-test('[KEEP-60] an account ends with its list and no other, although the database is older than the rooms', async ({
+test('an account ends with its list and no other, although the database is older than the rooms', async ({
   playwright,
 }) => {
   const { folder, start } = await buildExample();

@@ -87,7 +87,7 @@ async function installWebRtc(application: string): Promise<void> {
   await run(application, 'npm', 'install', '--prefer-offline', `node-datachannel@${version}`);
 }
 
-test('[HOST-30] a script of ten lines adds an item that a tab shows, and sees the answer', { tag: '@ci' }, async ({
+test('a script of ten lines adds an item that a tab shows, and sees the answer', { tag: '@ci' }, async ({
   application,
   ring,
 }) => {

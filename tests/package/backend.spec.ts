@@ -92,7 +92,7 @@ const keeper = await attachKeeper(server, {
 });
 console.log(page);`;
 
-test('[SIG-40] a backend at another origin asks for a login when the session ends', async ({ page, context }) => {
+test('a backend at another origin asks for a login when the session ends', async ({ page, context }) => {
   using server = await serving(await folderWith(twoOrigins), process.execPath, 'server.js');
   await context.addCookies([{ name: 'user', value: 'ada', url: server.url }]);
   await page.goto(server.url);
@@ -102,7 +102,7 @@ test('[SIG-40] a backend at another origin asks for a login when the session end
   await expect.poll(() => page.evaluate('sync.snapshot().server')).toBe('login');
 });
 
-test('[LINK-8] workers open a kept room, and their edits reach another device', { tag: '@ci' }, async ({ browser }) => {
+test('workers open a kept room, and their edits reach another device', { tag: '@ci' }, async ({ browser }) => {
   using server = await serving(await folderWith(twoOrigins), process.execPath, 'server.js');
   await using writer = await browser.newPage();
   await using reader = await browser.newPage();

@@ -42,7 +42,7 @@ const cardOf = (page: Page) => badgeOf(page).locator('[part=card]');
 const valuesOf = (page: Page) => cardOf(page).locator('dt, dd');
 const itemsOf = (page: Page) => page.evaluate('[...list.snapshot().items.values()]');
 
-test('[APP-31] the user whose value has lost sees both, and takes hers back or accepts the other', async ({ ring }) => {
+test('the user whose value has lost sees both, and takes hers back or accepts the other', async ({ ring }) => {
   await using server = await servePage();
   const [ada, ben] = await ring.open(2, { url: `${server.url}/`, prepare: asPhone });
   await ring.agreed();
@@ -95,7 +95,7 @@ const problems = [{}, { reach: 'offline' }, { server: 'down' }, { slowDisk: true
 const cards = [{ server: 'login' }, { server: 'refused' }, { lost: true }];
 
 for (const lang of ['en', 'de'])
-  test(`[APP-8] at 360 px, each status and notice is whole, and none moves the page (${lang})`, async ({ ring }) => {
+  test(`at 360 px, each status and notice is whole, and none moves the page (${lang})`, async ({ ring }) => {
     await using server = await servePage();
     const [{ page }] = await ring.open(1, { url: `${server.url}/`, prepare: asPhone });
     await page.evaluate((lang) => document.documentElement.setAttribute('lang', lang), lang);

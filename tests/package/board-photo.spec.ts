@@ -19,9 +19,7 @@ const chunksIn = ({ store }: RingTab): Promise<number> =>
     return count;
   });
 
-test('[BLOB-8] a photo on a card reaches another device in a sealed room, and survives export and import', async ({
-  ring,
-}) => {
+test('a photo on a card reaches another device in a sealed room, and survives export and import', async ({ ring }) => {
   test.setTimeout(300_000);
   const folder = await mkdtemp(join(project(), 'photo-'));
   const command = packedCommand();

@@ -39,7 +39,7 @@ const entryOf = (code: string) =>
     jsx: 'automatic',
   }) as const;
 
-test('[APP-8] React hydrates the elements under a strict policy, and a notice moves nothing', async ({ page }) => {
+test('React hydrates the elements under a strict policy, and a notice moves nothing', async ({ page }) => {
   const renderer = join(project(), 'render.mjs');
   await build({ ...entryOf(onServer), packages: 'external', outfile: renderer });
   const rendered = (await run(project(), process.execPath, renderer)).trim();

@@ -70,7 +70,7 @@ const uses: Record<string, readonly [use: (page: Page) => Promise<void>, result:
 };
 
 for (const template of Object.keys(templates))
-  test(`[INIT-3] [APP-6] ${template}: its test passes, it fits a phone, and only development has the inspector`, {
+  test(`${template}: its test passes, it fits a phone, and only development has the inspector`, {
     tag: template === 'board' ? '@ci' : '@all',
   }, async ({ init, ring }) => {
     const folder = await init(template);
@@ -223,7 +223,7 @@ test('[SEC-3] the address of the list invites to its room, even after the secret
   });
 });
 
-test('[INIT-3] the test of a template finds a Chromium on the PATH, or says how to get one', async ({ init }) => {
+test('the test of a template finds a Chromium on the PATH, or says how to get one', async ({ init }) => {
   const folder = await init('list');
   const script = "import('./playwright.config.js').then((config) => console.log(config.default.use.launchOptions))";
   const machine = { CHROMIUM: '', PATH: folder, PLAYWRIGHT_BROWSERS_PATH: folder };
@@ -331,7 +331,7 @@ test('[YJS-14] a deleted note keeps the words that another device types offline,
   expect(complaints).toEqual([]);
 });
 
-test('[INIT-4] no editor keeps a deleted text, and a text without an item is in the trash', { tag: '@ci' }, async ({
+test('no editor keeps a deleted text, and a text without an item is in the trash', { tag: '@ci' }, async ({
   init,
   ring,
 }) => {
@@ -361,7 +361,7 @@ test('[INIT-4] no editor keeps a deleted text, and a text without an item is in 
   });
 });
 
-test('[APP-6] of 30 notes, a new one is in view, and a double click deletes one', async ({ init, ring }) => {
+test('of 30 notes, a new one is in view, and a double click deletes one', async ({ init, ring }) => {
   using server = await start(await init('notes'));
   const [{ page }] = await ring.open(1, { url: `${server.url}/` });
   await expect(editorOf(page)).toBeVisible();
@@ -381,10 +381,7 @@ test('[APP-6] of 30 notes, a new one is in view, and a double click deletes one'
 });
 
 for (const template of ['list', 'board'])
-  test(`[APP-30] [INIT-6] ${template}: a blank title is refused, and a double click presses once`, async ({
-    init,
-    ring,
-  }) => {
+  test(`${template}: a blank title is refused, and a double click presses once`, async ({ init, ring }) => {
     using server = await start(await init(template));
     const [{ page }] = await ring.open(1, { url: `${server.url}/` });
     const items = page.getByRole('checkbox');
@@ -419,14 +416,14 @@ for (const template of ['list', 'board'])
     await expect(field).toHaveValue('tea');
   });
 
-test('[APP-30] bot: each quick click on Roll counts', async ({ init, ring }) => {
+test('bot: each quick click on Roll counts', async ({ init, ring }) => {
   using server = await start(await init('bot'));
   const [{ page }] = await ring.open(1, { url: `${server.url}/` });
   await page.getByRole('button', { name: 'Roll', exact: true }).dblclick();
   await expect(page.locator('li:has-text("2d6")')).toHaveCount(2);
 });
 
-test('[INIT-6] the list edits the text of an item, while another device checks it', async ({ init, ring }) => {
+test('the list edits the text of an item, while another device checks it', async ({ init, ring }) => {
   using server = await start(await init('list'));
   const { complaints, prepare } = listen();
   const [ada] = await ring.open(1, { url: `${server.url}/`, prepare });
@@ -469,10 +466,7 @@ test('[INIT-6] the list edits the text of an item, while another device checks i
   expect(complaints).toEqual([]);
 });
 
-test('[INIT-6] the poll refuses a blank question, and counts one vote for all tabs of a device', async ({
-  init,
-  ring,
-}) => {
+test('the poll refuses a blank question, and counts one vote for all tabs of a device', async ({ init, ring }) => {
   using server = await start(await init('poll'));
   const [one] = await ring.open(1, { url: `${server.url}/` });
   const two = await ring.openIn(one.page.context(), { url: one.page.url() });

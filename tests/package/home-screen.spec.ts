@@ -28,7 +28,7 @@ async function add(page: Page, title: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('[APP-1] a page opens without an answer of its server, and takes a new version without losing an edit', {
+test('a page opens without an answer of its server, and takes a new version without losing an edit', {
   tag: '@ci',
 }, async ({ page, context }) => {
   const folder = await copyTemplate('list');
@@ -73,7 +73,7 @@ test('[APP-1] a page opens without an answer of its server, and takes a new vers
   await expect(badgeOf(page)).not.toContainText('new version');
 });
 
-test('[APP-1] [SIG-47] a page that a newer server refuses gets the new version with one reload', {
+test('[SIG-47] a page that a newer server refuses gets the new version with one reload', {
   tag: '@ci',
 }, async ({ page }) => {
   const folder = await copyTemplate('list');
@@ -106,7 +106,7 @@ test('a board of 2.0.0 runs unchanged', { tag: '@ci' }, async ({ page }) => {
   await expect(badgeOf(page)).toContainText('Saved on this device');
 });
 
-test('[APP-1] [NET-5] an installed app of 2.0.0 saves on its device, asks for a reload, and then merges its edits', {
+test('[NET-5] an installed app of 2.0.0 saves on its device, asks for a reload, and then merges its edits', {
   tag: '@ci',
 }, async ({ page, context, browser }) => {
   const folder = await mkdtemp(join(project(), 'installed-'));
@@ -151,7 +151,7 @@ test('[APP-1] [NET-5] an installed app of 2.0.0 saves on its device, asks for a 
   await expect(badgeOf(app)).not.toContainText('new version');
 });
 
-test('[APP-4] the menu invites, saves a backup, and takes a pasted invitation, also in German', {
+test('the menu invites, saves a backup, and takes a pasted invitation, also in German', {
   tag: '@ci',
 }, async ({ page }) => {
   await using server = await serveFolder(await buildList());

@@ -32,7 +32,7 @@ async function untilTheEnd<Program extends AsyncDisposable>(starting: Promise<Pr
   return program;
 }
 
-test('[KEEP-55] two phones share the board behind nginx, while one keeper becomes two', async ({ ring }) => {
+test('two phones share the board behind nginx, while one keeper becomes two', async ({ ring }) => {
   const lack = lackOf('nginx');
   if (lack !== undefined) return skip(lack);
   const command = packedCommand();
@@ -76,9 +76,7 @@ app.delete('/users/:id', ({ params }, response) => {
 if (!server.listening) await new Promise((resolve) => server.once('listening', resolve));
 console.log('http://127.0.0.1:' + server.address().port);`;
 
-test('[KEEP-50] [KEEP-51] two phones share the board inside Express, until an account ends', { tag: '@ci' }, async ({
-  ring,
-}) => {
+test('two phones share the board inside Express, until an account ends', { tag: '@ci' }, async ({ ring }) => {
   const folder = await mkdtemp(join(project(), 'express-'));
   const [main, rooms] = [join(folder, 'server.js'), join(folder, 'rooms')];
   const changes = {
@@ -107,9 +105,7 @@ test('[KEEP-50] [KEEP-51] two phones share the board inside Express, until an ac
   await expect(badgeOf(ada.page)).toContainText(/log in/i, { timeout: 60_000 });
 });
 
-test('[INIT-3] two phones share the board on workerd, across a deployment and hibernation', { tag: '@ci' }, async ({
-  ring,
-}) => {
+test('two phones share the board on workerd, across a deployment and hibernation', { tag: '@ci' }, async ({ ring }) => {
   const folder = await mkdtemp(join(project(), 'worker-'));
   // With this entry, the command need not pack Tabring. The project finds it in the folder above.
   await writeFile(join(folder, 'package.json'), JSON.stringify({ dependencies: { tabring: `file:${tarball()}` } }));

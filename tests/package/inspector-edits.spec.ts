@@ -100,9 +100,7 @@ test('[COLL-42] after a reload, a counter shows its written number and each devi
   await expect(lines).toHaveCount(3);
 });
 
-test('[INSP-17] the table marks an item with a conflict, shows the winning value, and settles nothing', async ({
-  ring,
-}) => {
+test('the table marks an item with a conflict, shows the winning value, and settles nothing', async ({ ring }) => {
   await using served = await serveFolder(await bundled('inspector-of-tasks.js'));
   const [ann, ben] = await ring.open(2, { url: `${served.url}/#${createSealedSecret()}` });
   await ring.agreed();

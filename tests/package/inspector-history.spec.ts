@@ -22,9 +22,7 @@ const add = ({ store }: RingTab, items: readonly string[], kept = '') =>
     { items, kept },
   );
 
-test('[INSP-14] [INSP-15] [INSP-16] the history names the write that dropped a value, and the device that deleted an item', async ({
-  ring,
-}) => {
+test('the history names the write that dropped a value, and the device that deleted an item', async ({ ring }) => {
   await using served = await serveFolder(await bundled('inspector-of-tasks.js'));
   const [ann, ben] = await ring.open(2, { url: `${served.url}/#${createSealedSecret()}` });
   await ring.agreed();

@@ -56,7 +56,7 @@ const surroundingsOf = (page: Page) =>
     violations: Reflect.get(globalThis, 'violations'),
   }));
 
-test('[INSP-1] under a strict policy, the floating panel shows any value as text, and leaves its page alone', {
+test('under a strict policy, the floating panel shows any value as text, and leaves its page alone', {
   tag: '@ci',
 }, async ({ ring }) => {
   await using served = await serveFolder(project());

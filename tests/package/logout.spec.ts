@@ -46,7 +46,7 @@ async function logOut(page: Page): Promise<void> {
   await expect(page.locator('body')).toContainText(removed);
 }
 
-test('[INV-7] after a logout, neither Back, a reload nor another tab opens the room, but its invitation does', async ({
+test('after a logout, neither Back, a reload nor another tab opens the room, but its invitation does', async ({
   context,
   page,
   link,
@@ -94,7 +94,7 @@ test('[INV-7] after a logout, neither Back, a reload nor another tab opens the r
   });
 });
 
-test('[APP-3] [INV-7] a tab from before a revocation says that it cannot save, invites nobody, and is cleared by a logout', async ({
+test('a tab from before a revocation says that it cannot save, invites nobody, and is cleared by a logout', async ({
   browser,
   page: owner,
   link,
@@ -124,10 +124,7 @@ test('[APP-3] [INV-7] a tab from before a revocation says that it cannot save, i
   await expectOtherRoom(stale, link);
 });
 
-test('[APP-3] what is typed into a tab from before a revocation never reads as saved', async ({
-  page: owner,
-  browser,
-}) => {
+test('what is typed into a tab from before a revocation never reads as saved', async ({ page: owner, browser }) => {
   await using served = await serveKept(await buildList());
   const type = async (page: Page, title: string): Promise<void> => {
     await page.getByLabel('New item').fill(title);
@@ -152,7 +149,7 @@ test('[APP-3] what is typed into a tab from before a revocation never reads as s
   await expect(stale.locator('body')).toContainText(removed);
 });
 
-test('[APP-3] a tab whose data the browser has deleted does not read as saved', async ({ context, page, link }) => {
+test('a tab whose data the browser has deleted does not read as saved', async ({ context, page, link }) => {
   const session = await context.newCDPSession(page);
   await session.send('Storage.clearDataForOrigin', { origin: new URL(link).origin, storageTypes: 'indexeddb' });
   await expect(statusOf(page)).toHaveText('Changes may be lost');

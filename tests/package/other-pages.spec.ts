@@ -47,10 +47,7 @@ async function visit(page: Page, url: string): Promise<string> {
   return page.evaluate('opened');
 }
 
-test('[INV-6] a guest enters the room although a router removes the hash, and can log out', async ({
-  page,
-  browser,
-}) => {
+test('a guest enters the room although a router removes the hash, and can log out', async ({ page, browser }) => {
   await using served = await servePage();
   const secret = await visit(page, served.url);
   await using guest = await browser.newPage();
@@ -67,7 +64,7 @@ test('[INV-6] a guest enters the room although a router removes the hash, and ca
   expect(await guest.evaluate('opened')).not.toBe(secret);
 });
 
-test('[INV-6] a guest whom the router leads to another part of the page gets his own room, and is told', async ({
+test('a guest whom the router leads to another part of the page gets his own room, and is told', async ({
   page,
   browser,
 }) => {
@@ -82,9 +79,7 @@ test('[INV-6] a guest whom the router leads to another part of the page gets his
   await expect(notice).toBeHidden();
 });
 
-test('[APP-27] the page hears nothing of what is typed or pasted into the menu, and each other key whole', async ({
-  page,
-}) => {
+test('the page hears nothing of what is typed or pasted into the menu, and each other key whole', async ({ page }) => {
   await using served = await servePage();
   await visit(page, served.url);
   await choose(page);
@@ -103,9 +98,7 @@ test('[APP-27] the page hears nothing of what is typed or pasted into the menu, 
   expect(await page.evaluate('heard')).toEqual(whole);
 });
 
-test("[APP-27] what is typed or pasted into the inspector does not bubble to the page's shortcuts", async ({
-  page,
-}) => {
+test("what is typed or pasted into the inspector does not bubble to the page's shortcuts", async ({ page }) => {
   await using served = await servePage();
   await visit(page, served.url);
   await page.evaluate('inspect()');
@@ -184,7 +177,7 @@ test('the buttons are legible in a header of any colour, and the dialog and the 
   expect(await misfitsOf(page)).toEqual([]);
 });
 
-test('[FILE-3] the menu says what is wrong with a file', async ({ page }) => {
+test('the menu says what is wrong with a file', async ({ page }) => {
   await using served = await servePage();
   await visit(page, served.url);
   const line = '{"key":"a","value":"Käse"}\n';

@@ -42,7 +42,7 @@ async function expectRing(ring: TabRing, url: string, hasWorker: boolean): Promi
   for (const { page } of ring.tabs) await expect.poll(() => page.workers().length).toBe(hasWorker ? 1 : 0);
 }
 
-/** The same for app/main.js. It then opens a room with a secret, though it gets no more files ([HOST-1]). */
+/** The same for app/main.js. It then opens a room with a secret, though it gets no more files. */
 async function expectApp(ring: TabRing, url: string, hasWorker: boolean): Promise<void> {
   await expectRing(ring, url, hasWorker);
   const [one] = ring.tabs;
@@ -124,7 +124,7 @@ const cases = [
 ] as const;
 
 for (const { name, format, isNamed } of cases)
-  test(`[MEM-18] ${name} has its worker or one warning, and violates no policy`, { tag: '@ci' }, async ({ page }) => {
+  test(`${name} has its worker or one warning, and violates no policy`, { tag: '@ci' }, async ({ page }) => {
     const folder = await newFolder(name);
     const contents = `import { openStore } from 'tabring';
       addEventListener('securitypolicyviolation', ({ blockedURI }) => console.warn(blockedURI));
@@ -149,7 +149,7 @@ for (const { name, format, isNamed } of cases)
 
 const withCollection = { contents: "import './main.js'; export { openCollection } from 'tabring';" };
 
-test(`[HOST-1] a bundle is one file, of at most ${kibMax} KiB after gzip`, async () => {
+test(`a bundle is one file, of at most ${kibMax} KiB after gzip`, async () => {
   const entries = {
     openStore: {},
     'with openCollection': { entryPoints: [], stdin: { ...withCollection, resolveDir: project() } },

@@ -88,7 +88,7 @@ async function verdictOnBuild({ url }: Host): Promise<string | undefined> {
 const rewritten = (html = ''): string => `${html.replaceAll('"', '')}<script>/* ${Math.random()} */</script>`;
 const toLogin = { status: 302, headers: { location: '/login' } };
 
-test('[APP-20] [SIG-16] a build is installed whole or not at all, also from a host that rewrites', {
+test('a build is installed whole or not at all, also from a host that rewrites', {
   tag: '@ci',
 }, async ({ page, host }) => {
   const [a, b] = [await release('A'), await release('B')];
@@ -127,7 +127,7 @@ test('[APP-20] [SIG-16] a build is installed whole or not at all, also from a ho
   expect(await textAt(page, 'config.js')).toBe('edited');
 });
 
-test('[APP-21] reloads mend a broken release, and open tabs keep their files', async ({ page, context, host }) => {
+test('reloads mend a broken release, and open tabs keep their files', async ({ page, context, host }) => {
   const a = await release('A', { 'main.js': 'throw new Error()' });
   host.files = a;
   await page.goto(host.url);
@@ -154,7 +154,7 @@ test('[APP-21] reloads mend a broken release, and open tabs keep their files', a
   });
 });
 
-test('[APP-21] files go with their last tab, and an application in a subfolder keeps its own', async ({
+test('files go with their last tab, and an application in a subfolder keeps its own', async ({
   page,
   context,
   host,
@@ -173,7 +173,7 @@ test('[APP-21] files go with their last tab, and an application in a subfolder k
   expect(await lazyParts(page, 'A')).toEqual(['A', 'A']);
 });
 
-test('[APP-24] deleted files come back unmixed, and a full device keeps its build', async ({ page, context, host }) => {
+test('deleted files come back unmixed, and a full device keeps its build', async ({ page, context, host }) => {
   const evict = (url: string) =>
     page.evaluate(async (url) => {
       for (const name of await caches.keys()) await (await caches.open(name)).delete(url, { ignoreSearch: true });
@@ -200,7 +200,7 @@ test('[APP-24] deleted files come back unmixed, and a full device keeps its buil
   expect(await visit(page, host.url)).toBe('BB');
 });
 
-test('[APP-23] only a login and its callback pass the stored page', async ({ page, host }) => {
+test('only a login and its callback pass the stored page', async ({ page, host }) => {
   await visit(page, host.url);
   const titleAt = (query: string) => page.goto(host.url + query).then(() => page.title());
   const form = '<title>Log in</title>';

@@ -35,7 +35,7 @@ globalThis.collide = async () => {
   await other.destroy();
 };`;
 
-test('[BACK-11] the badge reports an edit that has met a restore, and the user picks a version', async ({ page }) => {
+test('the badge reports an edit that has met a restore, and the user picks a version', async ({ page }) => {
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: project() },
     bundle: true,

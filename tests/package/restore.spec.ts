@@ -57,9 +57,7 @@ async function expectBoard(page: Page, cards: number, photos = 1): Promise<void>
   await expect(badgeOf(page).locator('output')).toHaveText('Saved on the server', slow);
 }
 
-test('[BACK-6] [BACK-8] [BACK-9] [BLOB-16] one phone wipes a board and frees its photo, and another one brings all back', async ({
-  ring,
-}) => {
+test('[BACK-9] one phone wipes a board and frees its photo, and another one brings all back', async ({ ring }) => {
   test.setTimeout(300_000);
   built ??= buildBoard();
   const rooms = await mkdtemp(join(project(), 'rooms-'));
@@ -147,7 +145,7 @@ const clockUntil = (today: string): string => `
 const [now, { existsSync }] = [Date.now, require('node:fs')];
 Date.now = () => now() - (existsSync(${JSON.stringify(today)}) ? 0 : 86_400_000);`;
 
-test('[DAY-4] one phone wipes a sealed board, another one gets yesterday back, and it stays', async ({ ring }) => {
+test('one phone wipes a sealed board, another one gets yesterday back, and it stays', async ({ ring }) => {
   test.setTimeout(300_000);
   built ??= buildBoard();
   const folder = await mkdtemp(join(project(), 'days-'));

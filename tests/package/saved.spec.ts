@@ -170,7 +170,7 @@ test('after "Shut out a lost device", the old link says so, and its edits come a
   await expectBoard(await visit(ann.page.url()), 'Saved on the server', ['hotel', 'taxi']);
 });
 
-test('[INV-4] [INV-5] a user returns to an earlier room, and cannot write into an open one', async ({ visit }) => {
+test('a user returns to an earlier room, and cannot write into an open one', async ({ visit }) => {
   await using server = await serveFolder(board);
   const ann = await visit(server.url);
   await add(ann, 'hotel');

@@ -48,10 +48,7 @@ const evaluate = (folder: string, script: string) =>
 
 const printError = '.catch((error) => console.log(error.name, error.message))';
 
-test('[HOST-30] a process ends after it has closed its stores, and after failed openings', async ({
-  folder,
-  server,
-}) => {
+test('a process ends after it has closed its stores, and after failed openings', async ({ folder, server }) => {
   const { stdout, stderr } = await evaluate(
     folder,
     `import { SignalingError } from 'tabring';
@@ -70,15 +67,12 @@ test('[HOST-30] a process ends after it has closed its stores, and after failed 
   expect(stderr).toBe('');
 });
 
-test('[HOST-32] a process that exits with data in memory says so', { tag: '@ci' }, async ({ folder, server }) => {
+test('a process that exits with data in memory says so', { tag: '@ci' }, async ({ folder, server }) => {
   const script = `await (await openStore('${server}/#/r/kitchen', { codec })).put('list', ['tea']); process.exit();`;
   expect((await evaluate(folder, script)).stderr).toContain('the process ends with an open store');
 });
 
-test('[HOST-31] a folder is one member, which only one store has at a time', { tag: '@ci' }, async ({
-  folder,
-  server,
-}) => {
+test('a folder is one member, which only one store has at a time', { tag: '@ci' }, async ({ folder, server }) => {
   await mkdir(join(folder, 'data'));
   await symlink('data', join(folder, 'same-data'));
   const open = (data: string) => `openStore('${server}/#/r/kitchen', { codec, folder: '${data}' })`;
@@ -108,7 +102,7 @@ test('[HOST-31] a folder is one member, which only one store has at a time', { t
   expect(await evaluate(folder, returns)).toEqual({ stdout: `${self.id} tea\n`.repeat(2), stderr: '' });
 });
 
-test('[HOST-31] a returning member has its links when it opens, so a short script reaches the room', async ({
+test('a returning member has its links when it opens, so a short script reaches the room', async ({
   folder,
   server,
 }) => {
@@ -122,10 +116,7 @@ test('[HOST-31] a returning member has its links when it opens, so a short scrip
   expect((await evaluate(folder, script)).stdout).toBe('open\n');
 });
 
-test('[HOST-31] [SEC-3] a folder follows a replaced secret, and tells the script', { tag: '@ci' }, async ({
-  folder,
-  server,
-}) => {
+test('[SEC-3] a folder follows a replaced secret, and tells the script', { tag: '@ci' }, async ({ folder, server }) => {
   const script = `const told = [];
     const options = { room: 'closed', signaling: '${server}', secret: createSecret(), folder: 'secret', codec };
     const open = () => openStore({ ...options, onSecret: (secret) => told.push(secret) });
@@ -139,7 +130,7 @@ test('[HOST-31] [SEC-3] a folder follows a replaced secret, and tells the script
   expect((await evaluate(folder, script)).stdout).toBe('tea true,true\n');
 });
 
-test('[HOST-30] without node-datachannel, the error says what to install', async ({ folder, server }) => {
+test('without node-datachannel, the error says what to install', async ({ folder, server }) => {
   const link = `'${server}/#/r/kitchen'`;
   const installed = join(folder, 'node_modules/node-datachannel');
   await rename(installed, `${installed}-away`);

@@ -39,7 +39,7 @@ for (const [template, label, button, result] of [
   ['poll', 'Question', 'Ask', 'h2:has-text("3d8")'],
   ['bot', 'Dice', 'Roll', 'li:has-text("3d8")'],
 ] as const)
-  test(`[INIT-7] ${template}: a form keeps its text through a reload and a failed write, but not a logout`, {
+  test(`${template}: a form keeps its text through a reload and a failed write, but not a logout`, {
     tag: template === 'list' ? '@ci' : '@all',
   }, async ({ init, ring }) => {
     using server = await start(await init(template));
@@ -76,7 +76,7 @@ for (const [template, label, button, result] of [
     expect(await page.evaluate(() => JSON.stringify({ ...sessionStorage }))).not.toContain('door code');
   });
 
-test('[INIT-7] list: an edited title outlasts a reload, a delete and a failed write', async ({ init, ring }) => {
+test('list: an edited title outlasts a reload, a delete and a failed write', async ({ init, ring }) => {
   using server = await start(await init('list'));
   const [ada, ben] = await twoDevices(ring, server.url);
   await add(ada, 'tea');
@@ -112,7 +112,7 @@ test('[INIT-7] list: an edited title outlasts a reload, a delete and a failed wr
   await expect(noticeOf(ada)).toHaveText('black tea');
 });
 
-test('[INIT-7] [APP-31] list: a title that was renamed behind an open editor is not lost', async ({ init, ring }) => {
+test('list: a title that was renamed behind an open editor is not lost', async ({ init, ring }) => {
   using server = await start(await init('list'));
   const [ada, ben] = await twoDevices(ring, server.url);
   await add(ada, 'tea');
@@ -134,10 +134,7 @@ test('[INIT-7] [APP-31] list: a title that was renamed behind an open editor is 
 });
 
 for (const template of ['board', 'notes'])
-  test(`[INIT-7] [INIT-8] ${template}: a title keeps its caret, and the text of a failed write`, async ({
-    init,
-    ring,
-  }) => {
+  test(`${template}: a title keeps its caret, and the text of a failed write`, async ({ init, ring }) => {
     using server = await start(await init(template));
     const [ada, ben] = await twoDevices(ring, server.url);
     if (template === 'board') await add(ada, 'tea');
@@ -171,10 +168,7 @@ for (const template of ['board', 'notes'])
     await expect(titleOf(ada)).toHaveValue('buy green tea today');
   });
 
-test('[INIT-7] [INIT-8] board: the user types on while another device moves and deletes her card', async ({
-  init,
-  ring,
-}) => {
+test('board: the user types on while another device moves and deletes her card', async ({ init, ring }) => {
   using server = await start(await init('board'));
   const [ada, ben] = await twoDevices(ring, server.url);
   for (const title of ['tea', 'rum']) await add(ada, title);
@@ -201,7 +195,7 @@ test('[INIT-7] [INIT-8] board: the user types on while another device moves and 
   await expect(noticeOf(ada)).toHaveText('green tea');
 });
 
-test('[INIT-6] [INIT-8] board: only a picture is a photo, and a device is here once', async ({ init, ring }) => {
+test('board: only a picture is a photo, and a device is here once', async ({ init, ring }) => {
   using server = await start(await init('board'));
   const [ada, ben] = await twoDevices(ring, server.url);
   const { page: second } = await ring.openIn(ada.context(), { url: ada.url() });
@@ -228,7 +222,7 @@ test('[INIT-6] [INIT-8] board: only a picture is a photo, and a device is here o
 });
 
 for (const editor of ['open', 'closed'])
-  test(`[INIT-7] notes: a note that is deleted permanently leaves its text to the typist (editor ${editor})`, async ({
+  test(`notes: a note that is deleted permanently leaves its text to the typist (editor ${editor})`, async ({
     init,
     ring,
   }) => {
@@ -257,7 +251,7 @@ for (const editor of ['open', 'closed'])
     await expect(noticeOf(ben)).toHaveCount(0);
   });
 
-test('[INIT-7] notes: a text that the disk refuses outlasts a reload', async ({ init, ring }) => {
+test('notes: a text that the disk refuses outlasts a reload', async ({ init, ring }) => {
   using server = await start(await init('notes'));
   const [{ page }] = await ring.open(1, { url: `${server.url}/`, prepare });
   await editorOf(page).fill('Tent.');

@@ -102,7 +102,7 @@ test('the oldest browsers that are supported have every API that the code uses',
   expect(lacking(Object.values(oldestBrowsers), /./)).toEqual([]);
 });
 
-test('[API-4] openStore looks for every API of the package that a browser of 2021 lacks', () => {
+test('openStore looks for every API of the package that a browser of 2021 lacks', () => {
   const names = recent.map((path) => path.replace('.prototype', '').replace('AbortSignal.timeout', '.timeout'));
   expect(lacking([96, 96, 95, 15.3], /^src\//).toSorted()).toEqual(names.toSorted());
 });

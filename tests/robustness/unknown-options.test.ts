@@ -7,7 +7,7 @@ import { ring, within } from '../../src/store/store.fixture.ts';
 import { tabring as plugin, precache, writeServiceWorker } from '../../src/vite/vite.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';
 
-test('[API-1] each function refuses an option that it does not have', async () => {
+test('each function refuses an option that it does not have', async () => {
   const store = (await ring(1)).a as tabring.Store<unknown>;
   const files = openFiles(store);
   const file = await within(files.put(new Blob(['tea'])));

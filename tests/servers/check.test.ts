@@ -49,7 +49,7 @@ const command = (args: string[], environment = {}) =>
 
 const failures = (lines: string[]) => lines.filter((line) => line.startsWith('FAIL'));
 
-test('[SIG-16] a whole deployment gets a line for each part, with TURN by UDP, TCP and TLS', async ({ skip }) => {
+test('a whole deployment gets a line for each part, with TURN by UDP, TCP and TLS', async ({ skip }) => {
   const lack = Turn.unavailable();
   if (lack !== undefined) return skip(lack);
   await using turn = await Turn.start();
@@ -65,9 +65,7 @@ test('[SIG-16] a whole deployment gets a line for each part, with TURN by UDP, T
   expect(code).toBe(0);
 });
 
-test('[SIG-16] a wrong secret of TURN, a certificate that is not trusted, and UDP alone are named', async ({
-  skip,
-}) => {
+test('a wrong secret of TURN, a certificate that is not trusted, and UDP alone are named', async ({ skip }) => {
   const lack = Turn.unavailable();
   if (lack !== undefined) return skip(lack);
   await using turn = await Turn.start();
@@ -79,14 +77,14 @@ test('[SIG-16] a wrong secret of TURN, a certificate that is not trusted, and UD
   expect((await linesOf(await start({ turn: turn.options }))).at(-1)).toMatch(/^note {2}TURN .*transport=tcp/);
 });
 
-test('[SIG-16] if the server is away, the command says so and exits with 1', async () => {
+test('if the server is away, the command says so and exits with 1', async () => {
   const { code, text } = await command([`127.0.0.1:${await freePort()}`]);
   expect(text).toMatch(/^FAIL {2}page .* refuses the connection: start the server/);
   expect(text).toMatch(/^note {2}STUN +not checked/m);
   expect(code).toBe(1);
 });
 
-test('[SIG-16] a page from elsewhere is told which origin to allow', async () => {
+test('a page from elsewhere is told which origin to allow', async () => {
   const page = await plainServer(200);
   expect(failures(await linesOf(page, await start({})))).toEqual([
     expect.stringContaining(`set TABRING_ORIGINS=${page}`),
@@ -94,7 +92,7 @@ test('[SIG-16] a page from elsewhere is told which origin to allow', async () =>
   expect(failures(await linesOf(page, await start({ origins: [page] })))).toEqual([]);
 });
 
-test('[SIG-16] a 403 may come from a proxy, so the WebSocket does not count as reached', async () => {
+test('a 403 may come from a proxy, so the WebSocket does not count as reached', async () => {
   const lines = await linesOf(await plainServer(200), await plainServer(403));
   expect(failures(lines)).toEqual([expect.stringContaining('a proxy or firewall may block WebSockets')]);
   expect(lines.join()).not.toContain('is reached');
@@ -104,11 +102,11 @@ test.each([
   [200, ['let the proxy pass on the Upgrade header']],
   [404, ['serve the page with', 'opens no WebSocket']],
   [502, ['the proxy does not reach the server', 'the proxy does not reach the server']],
-])('[SIG-16] a proxy that answers %i to everything is named with the fix', async (status, fixes) => {
+])('a proxy that answers %i to everything is named with the fix', async (status, fixes) => {
   expect(failures(await linesOf(await plainServer(status)))).toEqual(fixes.map((fix) => expect.stringContaining(fix)));
 });
 
-test('[SIG-16] a STUN server behind a closed firewall is named with its port', async () => {
+test('a STUN server behind a closed firewall is named with its port', async () => {
   const deaf = createSocket('udp4');
   onTestFinished(() => void deaf.close());
   await once(deaf.bind(0, '127.0.0.1'), 'listening');

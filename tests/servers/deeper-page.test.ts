@@ -43,7 +43,7 @@ const sites = [
   ['/shop/lists/', 'ignores'],
 ] as const;
 
-test.for(sites)('[HOST-4] a script finds the server at %s of a site that %s other sockets', async ([path, others]) => {
+test.for(sites)('a script finds the server at %s of a site that %s other sockets', async ([path, others]) => {
   const site = await startSite({ [path]: await signalingPort() }, others);
   await using member = await openNode(`${site}${path}#/r/kitchen`, { codec: json() });
   await member.put('tea', 1);
@@ -51,7 +51,7 @@ test.for(sites)('[HOST-4] a script finds the server at %s of a site that %s othe
   expect((await script.get('tea')).values).toEqual([1]);
 });
 
-test.for(sites)('[SIG-16] the check finds the server at %s of a site that %s other sockets', async ([path, others]) => {
+test.for(sites)('the check finds the server at %s of a site that %s other sockets', async ([path, others]) => {
   const html = path === '/' ? '' : `<meta content='${path}' name=tabring-signaling>`;
   const site = await startSite({ [path]: await signalingPort() }, others, html);
   const texts = [];
@@ -65,7 +65,7 @@ test.for([
   ['/shop/', `<!-- ${besidePage} -->`],
   ['/shop/', `<base href="/">${besidePage}`],
   ['/', besidePage],
-] as const)('[SIG-45] the check fails if the server is at %s, and the page has %s', async ([path, html]) => {
+] as const)('the check fails if the server is at %s, and the page has %s', async ([path, html]) => {
   const site = await startSite({ [path]: await signalingPort() }, 'refuses', html);
   const failures = [];
   for await (const { verdict, text } of check(new URL(`${site}/shop/`))) if (verdict === 'FAIL') failures.push(text);

@@ -70,7 +70,7 @@ const status = (): Promise<string> => tabring('status', '--data', data);
 const databases = async (): Promise<string[]> => (await readdir(data)).filter((name) => /\.sqlite(-wal)?$/.test(name));
 
 describe('a kept node', { timeout: 180_000 }, () => {
-  test('[HOST-9] outlives its terminal and the reader of its log, and ends with one file', async () => {
+  test('outlives its terminal and the reader of its log, and ends with one file', async () => {
     const link = linkWith(createSecret());
     const { child, stop } = await keep(link);
     child.stdout.destroy();
@@ -83,7 +83,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
     expect(await databases()).toHaveLength(1);
   });
 
-  test('[HOST-9] outlives the npm script that has started it in the background', async () => {
+  test('outlives the npm script that has started it in the background', async () => {
     const log = join(data, 'log');
     const link = `${server.url}/#/r/deployed`;
     const script = `"${process.execPath}" "${main}" keep '${link}' --data "${data}" > "${log}" 2>&1 & echo $!; read line`;
@@ -124,7 +124,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
     expect(await databases()).toHaveLength(1);
   });
 
-  test('[HOST-12] follows a new link while it runs, and starts with either one', async () => {
+  test('follows a new link while it runs, and starts with either one', async () => {
     const old = linkWith(createSecret());
     await using tab = await openTab(old);
     const first = await keep(old);
@@ -140,7 +140,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
     expect(await databases()).toHaveLength(1);
   });
 
-  test('[HOST-12] says that its link may be old, and brings its data along to the new one', async () => {
+  test('says that its link may be old, and brings its data along to the new one', async () => {
     const old = linkWith(createSecret());
     await using tab = await openTab(old);
     await (await keep(old)).stop();
@@ -202,7 +202,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
     expect(await databases()).toHaveLength(2);
   });
 
-  test('[HOST-12] leaves another room of the same name alone', async () => {
+  test('leaves another room of the same name alone', async () => {
     await (await keep(linkWith(createSecret()))).stop();
     const link = linkWith(createSecret());
     await using tab = await openTab(link);
@@ -213,7 +213,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
     expect(await databases()).toHaveLength(2);
   });
 
-  test('[HOST-12] opens the folder of an earlier build, which has a symbolic link for the new secret', async () => {
+  test('opens the folder of an earlier build, which has a symbolic link for the new secret', async () => {
     const recorded = await readFile(new URL('../releases/tabring-4fdff1c0.kept.sqlite.gz', import.meta.url));
     await writeFile(join(data, 'kitchen-13d436f7.sqlite'), gunzipSync(recorded));
     await symlink('kitchen-13d436f7.sqlite', join(data, 'kitchen-8ce99b42.sqlite'));

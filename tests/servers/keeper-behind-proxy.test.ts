@@ -29,9 +29,7 @@ afterAll(() => rm(folder, { recursive: true }));
 afterEach(() => void vi.unstubAllEnvs());
 
 for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
-  test(`[LINK-6] [SIG-16] behind ${name}, check, import and export reach the keeper without WebRTC`, async ({
-    skip,
-  }) => {
+  test(`[LINK-6] behind ${name}, check, import and export reach the keeper without WebRTC`, async ({ skip }) => {
     const lack = lackOf(name);
     if (lack !== undefined) return skip(lack);
     const tabring = new Tabring(join(folder, 'cli/main.js'));

@@ -101,7 +101,7 @@ function copy(from: string, to: string): void {
 }
 
 describe('backups', { timeout: 180_000 }, () => {
-  test('[KEEP-30] [KEEP-31] a room is copied during writes, an unchanged one is skipped, and one moves to another keeper', async () => {
+  test('a room is copied during writes, an unchanged one is skipped, and one moves to another keeper', async () => {
     await using server = await serve();
     await visit(server, 'garden', 'rose');
     await using tab = await openTab(server);
@@ -141,7 +141,7 @@ describe('backups', { timeout: 180_000 }, () => {
     expect(keysIn(data)).toEqual(['rum', 'tea']);
   });
 
-  test('[KEEP-31] [KEEP-32] [SYNC-12] a restore keeps a newer secret and the replaced file, and the later writes', async () => {
+  test('[SYNC-12] a restore keeps a newer secret and the replaced file, and the later writes', async () => {
     await using server = await serve();
     await using before = await openTab(server, 'kitchen', createSecret());
     await save(before, 'early');
@@ -212,7 +212,7 @@ describe('backups', { timeout: 180_000 }, () => {
     await expect.poll(() => listDays(tab), patience).toHaveLength(1);
   });
 
-  test('[KEEP-32] [KEEP-35] [KEEP-36] a backup outlasts an older disk, and its restore shuts the lost phone out again', async () => {
+  test('a backup outlasts an older disk, and its restore shuts the lost phone out again', async () => {
     const [image, old] = [join(root, 'image'), createSealedSecret()];
     const saveWith = async (server: Served, secret: string, key: string) => {
       await using tab = await openTab(server, '~kitchen', secret);
@@ -262,7 +262,7 @@ describe('backups', { timeout: 180_000 }, () => {
     ).toEqual([false, true]);
   });
 
-  test('[KEEP-31] a delete by a revoked phone is undone, also if the backup with the revocation comes last', async () => {
+  test('a delete by a revoked phone is undone, also if the backup with the revocation comes last', async () => {
     const [secret, empty, revoked, wiped] = [
       createSecret(),
       join(root, 'empty'),
@@ -294,7 +294,7 @@ describe('backups', { timeout: 180_000 }, () => {
     expect(keysIn(data)).toEqual(['photo']);
   });
 
-  test('[KEEP-30] [KEEP-31] a kill at any step leaves the room and the previous backup whole', async () => {
+  test('a kill at any step leaves the room and the previous backup whole', async () => {
     await using server = await serve();
     await using tab = await openTab(server);
     await save(tab, 'early');
@@ -326,7 +326,7 @@ describe('backups', { timeout: 180_000 }, () => {
     expect([step > 5, keysIn(trial)]).toEqual([true, present]);
   });
 
-  test('[KEEP-30] [KEEP-31] damage passes neither into a backup nor out of it', async () => {
+  test('damage passes neither into a backup nor out of it', async () => {
     await using first = await serve();
     await visit(first, 'kitchen', ...many);
     await first.stop('SIGTERM');
@@ -354,7 +354,7 @@ describe('backups', { timeout: 180_000 }, () => {
 });
 
 describe('the folders of a script', { timeout: 180_000 }, () => {
-  test('[HOST-12] writes carry over to a new secret while another folder has the same room open', async () => {
+  test('writes carry over to a new secret while another folder has the same room open', async () => {
     await using server = await serve();
     const open = (name: string, secret: string) =>
       openStore({
@@ -422,7 +422,7 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     await tab.close({ force: true });
   });
 
-  test('[KEEP-34] the status tells a keeper that cannot write its report from a killed one', async () => {
+  test('the status tells a keeper that cannot write its report from a killed one', async () => {
     fs.mkdirSync(join(data, 'keeper.report.new'), { recursive: true });
     await using server = await serve();
     expect(await run('status')).toMatch(/The keeper runs: .*no recent report.*exit 1$/s);
@@ -433,7 +433,7 @@ describe('a failing disk', { timeout: 180_000 }, () => {
   test.each([
     ['SIGKILL', true],
     ['SIGTERM', false],
-  ] as const)('[KEEP-34] after %s, the status doubts its key counts: %s', async (signal, doubts) => {
+  ] as const)('after %s, the status doubts its key counts: %s', async (signal, doubts) => {
     await using server = await serve();
     await visit(server, 'kitchen', 'tea');
     await server.stop(signal);
@@ -475,9 +475,7 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     expect([...asideIn(data), ...filesIn(data, '')]).toEqual([]);
   });
 
-  test('[KEEP-34] on a full disk, the server starts, says so, and has its rooms read and backed up', async ({
-    skip,
-  }) => {
+  test('on a full disk, the server starts, says so, and has its rooms read and backed up', async ({ skip }) => {
     fs.mkdirSync(data);
     if (spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=4m', 'tmpfs', data]).status !== 0)
       skip('a small disk needs Linux and root');

@@ -116,7 +116,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     await expect(keep({ room: 'third' }, tokenFor('third'))).rejects.toMatchObject({ reason: 'full' });
   });
 
-  test('[KEEP-4] [KEEP-11] an address gets few new rooms in an hour, and an unused room is forgotten', async () => {
+  test('[KEEP-4] an address gets few new rooms in an hour, and an unused room is forgotten', async () => {
     const limited = await startOwn({ TABRING_KEEPER_ROOMS_PER_HOUR: '1', TABRING_KEEPER_UNUSED_DAYS: '0.00001' });
     await keepKeys(limited, { room: 'kitchen' }, ['darjeeling']);
     await expect(keepKeys(limited, { room: 'garden' }, [])).rejects.toMatchObject({ reason: 'rate' });
@@ -176,7 +176,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     },
   );
 
-  test('[DAY-4] a snapshot brings a deleted item back', async () => {
+  test('a snapshot brings a deleted item back', async () => {
     await using tab = await openTab(host, newRoom(createSealedSecret()), { keep: true });
     const list = await openCollection(tab, 'todo/');
     await list.set('tea', { title: 'tea' });
@@ -189,7 +189,7 @@ export function keeperContract(start: (variables: Record<string, string>) => Pro
     await expect.poll(() => list.snapshot().items.get('tea')).toEqual({ title: 'tea' });
   });
 
-  test('[SIG-16] tabring check links to the keeper', async () => {
+  test('tabring check links to the keeper', async () => {
     const server = withLabel(new URL(host.url.replace('http', 'ws')));
     expect(await checkKeeper(server, new URL(host.url))).toMatchObject({ verdict: 'ok' });
   });

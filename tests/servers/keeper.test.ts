@@ -309,7 +309,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
     expect(await server.metric('tabring_keep_refused_total{reason="full"}')).toBe(1);
   });
 
-  test('[SYNC-8] [SYNC-9] the option keep shows a refusal and a full room, and saves once the keeper takes it', async () => {
+  test('[SYNC-8] the option keep shows a refusal and a full room, and saves once the keeper takes it', async () => {
     const key = 'the secret of the backend';
     await using server = await serve({ TABRING_KEEPER_SECRET: key, TABRING_KEEPER_ROOM_BYTES: '100000' });
     let token = 'none yet';
@@ -365,7 +365,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
     expect(await nameIn(third, { room: 'kitchen' })).toEqual(['kitchen']);
   });
 
-  test('[KEEP-11] forgets a room by a command, while it runs or not, and when it is unused', async () => {
+  test('forgets a room by a command, while it runs or not, and when it is unused', async () => {
     await using first = await serve();
     for (const room of ['kitchen', 'garden', 'attic']) await keepRoom(first, { room });
     {

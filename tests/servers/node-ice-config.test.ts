@@ -13,7 +13,7 @@ test('ports are read as people type them', () => {
   for (const text of ['', '0', '70000', '2-1', '1-', 'udp']) expect(parsePortRange(text)).toBeUndefined();
 });
 
-test('[HOST-20] only addresses that libdatachannel can use are passed on', () => {
+test('only addresses that libdatachannel can use are passed on', () => {
   const urls = [
     'turn:a.example',
     'turn:a.example?transport=tcp',
@@ -43,7 +43,7 @@ async function isTaken(port: number): Promise<boolean> {
   return outcome === 'taken';
 }
 
-test('[HOST-20] a node links to two others through one UDP port, and warns once of each address that it leaves out', async () => {
+test('a node links to two others through one UDP port, and warns once of each address that it leaves out', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   onTestFinished(() => warn.mockRestore());
   const server = await startServer({ stun: { port: 0 } });
@@ -66,7 +66,7 @@ test('[HOST-20] a node links to two others through one UDP port, and warns once 
   ]);
 });
 
-test('[HOST-20] two hosts with one UDP port each link in several rooms', async () => {
+test('two hosts with one UDP port each link in several rooms', async () => {
   const server = await startServer();
   onTestFinished(() => server.close());
   const ports = [await freePortFrom(20_100), await freePortFrom(20_200)];

@@ -23,17 +23,17 @@ afterEach(() => vi.restoreAllMocks());
 const linkTo = (room: string): string => `${server.url}/#/r/${room}`;
 const warnings = () => vi.spyOn(console, 'warn').mockReturnValue().mock.calls;
 
-test('[HOST-30] the entry has all of `tabring`, with the same classes', () => {
+test('the entry has all of `tabring`, with the same classes', () => {
   expect({ ...forNode }).toEqual({ ...forPages, openStore });
   expect(openStore).not.toBe(forPages.openStore);
 });
 
 test.each([{}, { signaling: 'ws://127.0.0.1:1/' }, { signaling: false as const }])(
-  '[HOST-30] the openStore of pages names this entry: %j',
+  'the openStore of pages names this entry: %j',
   (options) => expect(forPages.openStore({ room: 'kitchen', ...options })).rejects.toThrow('from "tabring/node"'),
 );
 
-test('[HOST-30] a link, and a name with a server, lead to one room as visitors', async () => {
+test('a link, and a name with a server, lead to one room as visitors', async () => {
   const warned = warnings();
   const secret = createSecret();
   const link = `${linkTo('~cove')}?s=${secret}`;
@@ -55,7 +55,7 @@ test.each([
   ['shop.example', 'wss://shop.example/'],
   ['localhost:7420', 'ws://localhost:7420/'],
   ['[::1]:7420', 'ws://[::1]:7420/'],
-])('[HOST-30] the server %j is %s', (typed, address) => expect(readServer(typed).href).toBe(address));
+])('the server %j is %s', (typed, address) => expect(readServer(typed).href).toBe(address));
 
 const room = { room: 'kitchen', signaling: 'ws://127.0.0.1:1' };
 
@@ -75,13 +75,13 @@ test.each([
   [[{ ...room, udpPorts: 50_000 }], /udpPorts must be/],
   [[room, {}], /second argument must be left out/],
   [['http://127.0.0.1:1/#/r/kitchen', { room: 'garden' }], /the link names the room/],
-])('[API-1] wrong arguments are a TypeError that names them: %j', async (given, message) => {
+])('wrong arguments are a TypeError that names them: %j', async (given, message) => {
   const opening = Reflect.apply(openStore, undefined, given);
   await expect(opening).rejects.toThrow(TypeError);
   await expect(opening).rejects.toThrow(message);
 });
 
-test('[HOST-32] a store that is alone refuses to close with data, and closes once another node takes it', async () => {
+test('a store that is alone refuses to close with data, and closes once another node takes it', async () => {
   await (await openStore(linkTo('unused'))).close();
   const store = await openStore(linkTo('alone'), { codec });
   await store.put('list', ['tea']);
@@ -94,7 +94,7 @@ test('[HOST-32] a store that is alone refuses to close with data, and closes onc
   await expect(openStore(linkTo('empty'), { whenAlone: 'reject' })).rejects.toThrow(UnreachableError);
 });
 
-test('[HOST-32] a store whose close() has waited in vain for an absent member takes writes, and closes once another has them', async () => {
+test('a store whose close() has waited in vain for an absent member takes writes, and closes once another has them', async () => {
   const store = await openStore(linkTo('deserted'), { codec });
   const list = await openCollection(store, 'list/');
   const member = await openNode(linkTo('deserted'), { codec, join: 'now' });
@@ -112,7 +112,7 @@ test('[HOST-32] a store whose close() has waited in vain for an absent member ta
   expect((await later.get('list/rice')).values).toHaveLength(1);
 });
 
-test('[HOST-32] a visitor refuses to close with a deletion that no other node has', async () => {
+test('a visitor refuses to close with a deletion that no other node has', async () => {
   await using member = await openNode(linkTo('deleting'), { codec });
   const { context } = await member.put('list', ['tea']);
   const store = await openStore(linkTo('deleting'), { codec });
@@ -126,7 +126,7 @@ test('[HOST-32] a visitor refuses to close with a deletion that no other node ha
   expect((await member.get('list')).values).toEqual([]);
 });
 
-test('[HOST-32] a store that is alone ends silently by force, and with a warning by its signal', async () => {
+test('a store that is alone ends silently by force, and with a warning by its signal', async () => {
   const warned = warnings();
   const end = new AbortController();
   const forced = await openStore(linkTo('forced'), { codec });
@@ -140,7 +140,7 @@ test('[HOST-32] a store that is alone ends silently by force, and with a warning
   expect(aborted.closed.aborted).toBe(true);
 });
 
-test('[HOST-32] a close() beside a call that closes the store in any case ends as that one does', async () => {
+test('a close() beside a call that closes the store in any case ends as that one does', async () => {
   const forced = await openStore(linkTo('twice-forced'), { codec });
   const disposed = await openStore(linkTo('twice-disposed'), { codec });
   for (const store of [forced, disposed]) await store.put('list', ['tea']);
@@ -150,7 +150,7 @@ test('[HOST-32] a close() beside a call that closes the store in any case ends a
   expect([forced.closed.aborted, disposed.closed.aborted]).toEqual([true, true]);
 });
 
-test('[HOST-32] a store that has founded its room hands its data to a later visitor when its signal aborts', async () => {
+test('a store that has founded its room hands its data to a later visitor when its signal aborts', async () => {
   const warned = warnings();
   const end = new AbortController();
   const first = await openStore(linkTo('founded'), { codec, signal: end.signal });
@@ -163,7 +163,7 @@ test('[HOST-32] a store that has founded its room hands its data to a later visi
   expect(warned).toEqual([]);
 });
 
-test('[HOST-32] edits of a collection that wait at the close reach the room, or cause an error', async () => {
+test('edits of a collection that wait at the close reach the room, or cause an error', async () => {
   const editAndClose = async (): Promise<void> => {
     await using store = await openStore(linkTo('edits'));
     const list = await openCollection(store, 'list/');
@@ -175,14 +175,14 @@ test('[HOST-32] edits of a collection that wait at the close reach the room, or 
   await expect.poll(async () => (await member.get('list/tea')).found, patience).toBe('value');
 });
 
-test("[HOST-34] a collection of a store in memory opens with the room's items", async () => {
+test("a collection of a store in memory opens with the room's items", async () => {
   await using member = await openNode(linkTo('reads'));
   await (await openCollection(member, 'list/')).set('tea', { done: false });
   await using script = await openStore(linkTo('reads'));
   expect((await openCollection(script, 'list/')).get('tea')).toEqual({ done: false });
 });
 
-test('[HOST-32] close delivers the hints of a visitor, and rejects if their owner stays away', async () => {
+test('close delivers the hints of a visitor, and rejects if their owner stays away', async () => {
   await using member = await openNode(linkTo('hints'), { codec });
   const open = () => openStore(linkTo('hints'), { codec, whenAlone: 'reject' });
   const [healed, apart] = [await open(), await open()];
@@ -201,7 +201,7 @@ test('[HOST-32] close delivers the hints of a visitor, and rejects if their owne
   expect(apart.closed.aborted).toBe(true);
 });
 
-test('[HOST-30] [SIG-32] a server that is away, or no signaling server, is a SignalingError', async () => {
+test('a server that is away, or no signaling server, is a SignalingError', async () => {
   const files = createServer((_, response) => response.writeHead(404).end());
   await once(files.listen(0, '127.0.0.1'), 'listening');
   const signaling = `127.0.0.1:${(files.address() as AddressInfo).port}`;

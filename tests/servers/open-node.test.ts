@@ -13,7 +13,7 @@ async function withServer(use: (server: RunningServer) => Promise<void>): Promis
   }
 }
 
-test('[HOST-4] a member and a visitor in Node meet by an invitation, over WebRTC', () =>
+test('a member and a visitor in Node meet by an invitation, over WebRTC', () =>
   withServer(async ({ url }) => {
     const link = `${url}/#/r/~calm-cove-x2f7/cart/main?s=${createSecret()}`;
     const open = (options: OpenNodeOptions<unknown>) => openNode(link, { codec: json(), ...options });
@@ -25,13 +25,13 @@ test('[HOST-4] a member and a visitor in Node meet by an invitation, over WebRTC
     expect((await member.get('list')).values).toEqual([[long]]);
   }));
 
-test('[HOST-4] a room without a secret is entered, too', () =>
+test('a room without a secret is entered, too', () =>
   withServer(async ({ url }) => {
     await using store = await openNode(`${url}/#/r/kitchen`, { join: 'visit' });
     expect(store.view().signaling).toBe('open');
   }));
 
-test('[HOST-4] a wrong link is reported before anything is opened', async () => {
+test('a wrong link is reported before anything is opened', async () => {
   await expect(openNode('https://shop.example/')).rejects.toThrow(/ends before its #/);
   await expect(openNode('capacitor://localhost/#/r/kitchen')).rejects.toThrow(/no signaling server of its own/);
   await expect(openNode('http://127.0.0.1:1/#/r/kitchen', { weight: 1000 })).rejects.toThrow(/weight must be/);

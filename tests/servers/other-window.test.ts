@@ -61,7 +61,7 @@ async function two<T>(codec?: Entry.Codec<T>) {
   return [await open(), await open()] as const;
 }
 
-test('[API-1] values, bytes and signals of either window are accepted', async () => {
+test('values, bytes and signals of either window are accepted', async () => {
   const [a, b] = await two<unknown>(tabring.json());
   const { signal } = new AbortController();
   for (const value of [{ tea: [2, null] }, runInContext('({ tea: [2, null] })', jest)]) {
@@ -74,7 +74,7 @@ test('[API-1] values, bytes and signals of either window are accepted', async ()
   await Promise.all([a.close(), b.close()]);
 });
 
-test('[API-1] without a codec, too', async () => {
+test('without a codec, too', async () => {
   const [a, b] = await two<Uint8Array>();
   for (const bytes of [Uint8Array.of(1, 2), Buffer.from([1, 2]), runInContext('Uint8Array.of(1, 2)', jest)]) {
     await a.put('raw', bytes, { context: (await a.get('raw')).context });

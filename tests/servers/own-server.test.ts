@@ -74,7 +74,7 @@ beforeAll(() => {
 });
 afterAll(() => fs.rmSync(built, { recursive: true }));
 
-test("[KEEP-52] [KEEP-51] rooms have their owners' quotas, and an ended account loses its links", async () => {
+test("rooms have their owners' quotas, and an ended account loses its links", async () => {
   const tabring = new Tabring(join(built, 'main.js'));
   await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   const addressOf = (user: string): string => `${server.url}/sync/?user=${user}`;
@@ -118,14 +118,14 @@ test("[KEEP-52] [KEEP-51] rooms have their owners' quotas, and an ended account 
   );
 });
 
-test('[KEEP-52] [KEEP-83] the hook decides for each room who enters and who owns it', async () => {
+test('the hook decides for each room who enters and who owns it', async () => {
   await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await expectHookForEachRoom(server.url, '/sync/', async (owner) =>
     (await fetch(`${server.url}/${owner}`, { method: 'POST' })).json(),
   );
 }, 120_000);
 
-test("[KEEP-60] a backend deletes an account's room, whose place no device takes again", async () => {
+test("a backend deletes an account's room, whose place no device takes again", async () => {
   await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/dora`, { method: 'PUT', body: '{"rooms":1}' });
   const options = { codec: json(), signaling: `${server.url}/sync/?user=dora`, keep: true };
@@ -146,7 +146,7 @@ test("[KEEP-60] a backend deletes an account's room, whose place no device takes
   expect((await first.get('tea')).values).toEqual(['green']);
 });
 
-test("[KEEP-60] the manual's recipe deletes what an account owns now, although no tab has come since a transfer", async () => {
+test("the manual's recipe deletes what an account owns now, although no tab has come since a transfer", async () => {
   await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   const as = (owner: string) => ({ url: `${server.url}/sync/?user=${owner}&roomOwner=${owner}` });
   const roomsOf = async (owner: string) => (await fetch(`${server.url}/${owner}`, { method: 'POST' })).json();
@@ -177,7 +177,7 @@ test("[KEEP-60] the manual's recipe deletes what an account owns now, although n
   expect(await valuesIn(as('hana'), given)).toEqual(['tea']);
 });
 
-test('[KEEP-50] [KEEP-81] a second process takes over when the HTTP server of the first closes', async () => {
+test('a second process takes over when the HTTP server of the first closes', async () => {
   const start = async () => {
     const server = await new Tabring(join(built, 'application.mjs')).serve([]);
     await fetch(`${server.url}/cleo`, { method: 'PUT', body: '{}' });
@@ -202,7 +202,7 @@ test('[KEEP-50] [KEEP-81] a second process takes over when the HTTP server of th
   await expect.poll(async () => (await later.get('tea')).values).toEqual(['green']);
 });
 
-test('[HOST-32] a script with `keep` fills a new room, and does not take a deleted room for an empty one', async () => {
+test('a script with `keep` fills a new room, and does not take a deleted room for an empty one', async () => {
   const tabring = new Tabring(join(built, 'main.js'));
   await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/dora`, { method: 'PUT', body: '{}' });
@@ -221,7 +221,7 @@ test('[HOST-32] a script with `keep` fills a new room, and does not take a delet
   await expect(open(true)).rejects.toThrow('deleted on the server');
 });
 
-test('[HOST-32] a script that must not be alone opens a new kept room, and its errors name their cause', async () => {
+test('a script that must not be alone opens a new kept room, and its errors name their cause', async () => {
   await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/finn`, { method: 'PUT', body: '{"rooms":1}' });
   const signaling = `${server.url}/sync/?user=finn`;
@@ -241,7 +241,7 @@ test('[HOST-32] a script that must not be alone opens a new kept room, and its e
   await expect(script.close()).rejects.toThrow(/are lost.*deleted on the server/);
 }, 120_000);
 
-test("[HOST-32] a room's first script closes without the server if the keeper has confirmed all its data", async () => {
+test("a room's first script closes without the server if the keeper has confirmed all its data", async () => {
   await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/jon`, { method: 'PUT', body: '{}' });
   const signaling = `${server.url}/sync/?user=jon`;
@@ -266,7 +266,7 @@ test("[HOST-32] a room's first script closes without the server if the keeper ha
   expect(results).toMatchObject([{ status: 'fulfilled' }, refused, refused]);
 }, 180_000);
 
-test("[HOST-32] a room's first script does not rely on the confirmations of a keeper that has deleted the room", async () => {
+test("a room's first script does not rely on the confirmations of a keeper that has deleted the room", async () => {
   await using server = await new Tabring(join(built, 'application.mjs')).serve([]);
   await fetch(`${server.url}/kim`, { method: 'PUT', body: '{}' });
   const signaling = `${server.url}/sync/?user=kim`;
@@ -278,7 +278,7 @@ test("[HOST-32] a room's first script does not rely on the confirmations of a ke
   await expect(script[Symbol.asyncDispose]()).rejects.toThrow(/are lost.*deleted on the server/);
 }, 120_000);
 
-test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the report of 1.3.0', async () => {
+test('the keeper writes no file that nodemon watches, and renames the report of 1.3.0', async () => {
   const report = { pid: 1, at: Date.now(), hasEnded: true, jumpedAt: 7, rooms: {} };
   fs.mkdirSync(folder, { recursive: true });
   fs.rmSync(join(folder, 'keeper.report'), { force: true });
@@ -289,7 +289,7 @@ test('[KEEP-82] the keeper writes no file that nodemon watches, and renames the 
   expect(fs.readdirSync(folder, { recursive: true }).filter((name) => /\.([cm]?js|json)$/.test(`${name}`))).toEqual([]);
 });
 
-test('[KEEP-82] a file named keeper.json stays in a folder in which no keeper has run', () => {
+test('a file named keeper.json stays in a folder in which no keeper has run', () => {
   const other = join(folder, 'other');
   fs.mkdirSync(other, { recursive: true });
   fs.writeFileSync(join(other, 'keeper.json'), '{}');
@@ -297,12 +297,12 @@ test('[KEEP-82] a file named keeper.json stays in a folder in which no keeper ha
   fs.rmSync(other, { recursive: true });
 });
 
-test('[API-32] the keeper of a Worker lists no rooms for an undefined owner', () => {
+test('the keeper of a Worker lists no rooms for an undefined owner', () => {
   const objects = Object({ idFromName: () => undefined });
   expect(() => keeperOf({ SIGNALING: objects, KEEPER: objects }).rooms(Object().userId)).toThrow('owner is undefined');
 });
 
-test('[KEEP-50] attachKeeper says which argument is wrong', async () => {
+test('attachKeeper says which argument is wrong', async () => {
   const app = () => undefined;
   await expect(attachKeeper(Object(app), { folder })).rejects.toThrow('app.listen()');
   await expect(attachKeeper(createServer(), { folder: '' })).rejects.toThrow('needs a folder');
@@ -310,7 +310,7 @@ test('[KEEP-50] attachKeeper says which argument is wrong', async () => {
   await expect(attachKeeper(createServer(), Object({ folder, authorize: app }))).rejects.toThrow('no option');
 });
 
-test('[KEEP-50] a server need not extend net.Server, as in Bun, but an Express app is no server', async () => {
+test('a server need not extend net.Server, as in Bun, but an Express app is no server', async () => {
   const { listen, close, address } = createServer();
   const attach = (methods: object) => attachKeeper(Object(Object.assign(new EventEmitter(), methods)), { folder: '' });
   await expect(attach({ listen })).rejects.toThrow('app.listen()');

@@ -5,7 +5,7 @@ import { startServer } from '../../signaling-server/server.ts';
 import { json } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 
-test('[NET-6] [HOST-4] two nodes in Node that may only use a relay meet through coturn', async ({ skip }) => {
+test('[NET-6] two nodes in Node that may only use a relay meet through coturn', async ({ skip }) => {
   const lack = Turn.unavailable();
   if (lack !== undefined) return skip(lack);
   await using turn = await Turn.start();

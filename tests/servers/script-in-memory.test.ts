@@ -27,14 +27,14 @@ async function scriptInRoom(patienceMs = 10_000) {
   return { script, read, members: [member.view().self.id] };
 }
 
-test("[HOST-34] a collection and a document open with the room's content", async () => {
+test("a collection and a document open with the room's content", async () => {
   const { script, read } = await scriptInRoom();
   expect(await within(read())).toEqual(['live', items]);
   const { doc } = new TabringProvider(script, 'notes', new Doc());
   expect(await within(doc.whenLoaded.then(() => doc.getText().toString()))).toBe('tea');
 });
 
-test('[HOST-34] without a member in reach, only data that the script has loaded opens', async () => {
+test('without a member in reach, only data that the script has loaded opens', async () => {
   using _ = vi.spyOn(console, 'warn').mockReturnValue();
   const { script, read, members } = await scriptInRoom();
   await within(read());
@@ -46,20 +46,17 @@ test('[HOST-34] without a member in reach, only data that the script has loaded 
   expect(await within(read())).toEqual(['offline', items]);
 });
 
-test.each([0, 1])(
-  '[HOST-34] [INV-3] a script opens the %i items of a tab that has only an invitation',
-  async (size) => {
-    const hub = new MemoryHub();
-    const cards = await within(openCollection(await open(hub, undefined, { invited: true }), 'card/'));
-    if (size > 0) await within(cards.set('tea', {}));
-    const script = await open(hub, undefined, { join: 'visit' });
-    waitForPrefixes(script, 10_000);
-    const { status, items } = (await within(openCollection(script, 'card/'))).snapshot();
-    expect([status, items.size]).toEqual(['offline', size]);
-  },
-);
+test.each([0, 1])('[INV-3] a script opens the %i items of a tab that has only an invitation', async (size) => {
+  const hub = new MemoryHub();
+  const cards = await within(openCollection(await open(hub, undefined, { invited: true }), 'card/'));
+  if (size > 0) await within(cards.set('tea', {}));
+  const script = await open(hub, undefined, { join: 'visit' });
+  waitForPrefixes(script, 10_000);
+  const { status, items } = (await within(openCollection(script, 'card/'))).snapshot();
+  expect([status, items.size]).toEqual(['offline', size]);
+});
 
-test('[HOST-34] an opening outlasts an outage that is shorter than its patience', async () => {
+test('an opening outlasts an outage that is shorter than its patience', async () => {
   const { script, read, members } = await scriptInRoom(Number.POSITIVE_INFINITY);
   script.faults.cut(members);
   const reading = read();
@@ -68,7 +65,7 @@ test('[HOST-34] an opening outlasts an outage that is shorter than its patience'
   expect(await within(reading)).toEqual(['live', items]);
 });
 
-test('[HOST-34] in a kept room, a member that lacks items does not stand in for the keeper', async () => {
+test('in a kept room, a member that lacks items does not stand in for the keeper', async () => {
   const { hub, a: tab } = await ring(1);
   const keeper = await open(hub, undefined, { zone: keeperZone, join: 'now' });
   const transport = Object.assign(hub.transport(), {
@@ -85,7 +82,7 @@ test('[HOST-34] in a kept room, a member that lacks items does not stand in for 
 test.each([
   [{ 'link-replaced': 'replaced' }, 'ask a member for the new link'],
   [{ signaling: 'log in again' }, 'log in again'],
-])('[HOST-34] a script that is refused with %o does not take its room for a new one', async (refusal, cause) => {
+])('a script that is refused with %o does not take its room for a new one', async (refusal, cause) => {
   using _ = vi.spyOn(console, 'warn').mockReturnValue();
   const { hub, a: tab } = await ring(1);
   await within(tab.close());

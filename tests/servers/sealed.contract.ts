@@ -160,7 +160,7 @@ export function sealedContract(start: (variables: Record<string, string>) => Pro
     },
   );
 
-  test('[SEAL-8] [DAY-4] a new device restores a snapshot whose values have an earlier data key', async () => {
+  test('[SEAL-8] a new device restores a snapshot whose values have an earlier data key', async () => {
     await using tab = await openTab(host, roomWith(createSealedSecret()));
     await revokeInvitation(tab);
     const list = await openCollection(tab, 'todo/');
@@ -181,7 +181,7 @@ export function sealedContract(start: (variables: Record<string, string>) => Pro
     ['hides its names is kept', createSealedSecret(), {}, ['tea']],
     ['hides its names is not kept with keep: false', createSealedSecret(), { keep: false }, []],
     ['has plain names is not kept', createSealedSecret().replace('sealed.A', 'sealed.'), {}, []],
-  ])('[SEAL-10] a room that %s', async (_, secret, options, expected) => {
+  ])('a room that %s', async (_, secret, options, expected) => {
     await using tab = await openTab(host, roomWith(secret), options);
     await tab.put('tea', 'tea');
     if (expected.length > 0) await kept(tab);

@@ -62,7 +62,7 @@ async function answerTo(client: TestClient): Promise<object> {
 
 const welcomeAt = async (server: Served, room: Room) => (await joinAt(server, room)).hear();
 
-test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, snapshots and revocation', async () => {
+test('[KEEP-54] a room moves between running keepers with its data, snapshots and revocation', async () => {
   const [garden, lost] = [roomWithin(lower, 'garden'), roomWithin(upper, 'kitchen')];
   await using first = await serve(one);
   await using second = await serve(two);
@@ -102,7 +102,7 @@ test('[KEEP-54] [KEEP-55] a room moves between running keepers with its data, sn
   expect([roomsIn(restored), labelsOf(restored)]).toEqual([['garden'], lower]);
 });
 
-test('[KEEP-55] an invitation whose successor has another label stays void at the keeper of its label', async () => {
+test('an invitation whose successor has another label stays void at the keeper of its label', async () => {
   await using first = await serve(one);
   async function revoke(room: Required<Room>, { secret }: Required<Room>) {
     const client = await joinAt(first, room);
@@ -121,7 +121,7 @@ test('[KEEP-55] an invitation whose successor has another label stays void at th
   expect(await revoke(roomWithin(lower, 'late'), roomWithin(upper, 'late'))).toBe('failed');
 });
 
-test('[KEEP-55] a room that two keepers have begun is merged by a move, also after a kill', async () => {
+test('a room that two keepers have begun is merged by a move, also after a kill', async () => {
   const kitchen = roomWithin(upper, 'kitchen');
   await using first = await serve(one);
   await using second = await serve(two);

@@ -84,7 +84,7 @@ test('[RETRY-5] a room hibernates while the written rows are used up, and the ne
   await expect.poll(() => sync.snapshot(), patience).toMatchObject({ keeper: 'connected', saved: 'server' });
 });
 
-test('[KEEP-11] a room counts as used until its last tab has left, also if that wakes no node', async () => {
+test('a room counts as used until its last tab has left, also if that wakes no node', async () => {
   const workerd = await run({ variables: { TABRING_KEEPER_UNUSED_DAYS: 1 } });
   await using tab = await openTab(workerd, newRoom());
   await tab.keep();
@@ -140,7 +140,7 @@ test('[EDGE-6] a Worker gets a keeper by a deployment, under an open tab', async
   expect(await valuesIn(workerd, place)).toEqual(['tea']);
 });
 
-test('[KEEP-51] [KEEP-52] [KEEP-60] the hook gives rooms their owners and quotas, and an account can be ended', async () => {
+test('the hook gives rooms their owners and quotas, and an account can be ended', async () => {
   const workerd = await run();
   await keepKeys(workerd, { room: 'kitchen' }, ['darjeeling']);
   await workerd.deploy({
@@ -186,12 +186,12 @@ test('[KEEP-51] [KEEP-52] [KEEP-60] the hook gives rooms their owners and quotas
   await keepKeys(as('ada'), { room: 'attic' }, []);
 });
 
-test('[KEEP-52] [KEEP-83] the hook decides for each room who enters and who owns it', async () => {
+test('the hook decides for each room who enters and who owns it', async () => {
   const { url } = await run({ main: fileURLToPath(new URL('worker-with-hook.fixture.ts', import.meta.url)) });
   await expectHookForEachRoom(url, '/', async (owner) => (await fetch(`${url}/${owner}`)).json());
 }, 120_000);
 
-test('[KEEP-51] a client cannot name its own account', async () => {
+test('a client cannot name its own account', async () => {
   const { url } = await run();
   const forged = JSON.stringify({ account: { owner: 'eve', quota: { roomBytes: 1e9 } } });
   const client = await TestClient.open(`${url}/?room=${labelOf('kitchen')}`, { Origin: url, 'Tabring-Caller': forged });

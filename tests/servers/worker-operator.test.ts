@@ -75,7 +75,7 @@ describe('against a Worker', () => {
     await rm(built, { recursive: true });
   });
 
-  test('[EDGE-20] a sealed room with photos and snapshots moves to Node.js and back, with no device online', async () => {
+  test('a sealed room with photos and snapshots moves to Node.js and back, with no device online', async () => {
     const variables = { TABRING_KEEPER_DAYS: '14' };
     const [first, place] = [await start({ variables }), newRoom(createSealedSecret())];
     // Together, they take more than one page.
@@ -111,7 +111,7 @@ describe('against a Worker', () => {
     }
   });
 
-  test('[EDGE-20] a backup keeps unseen writes, a restore only adds, and its repetition writes nothing', async () => {
+  test('a backup keeps unseen writes, a restore only adds, and its repetition writes nothing', async () => {
     const [workerd, place] = [await start(), newRoom()];
     await keepKeys(workerd, place, ['deleted', 'early']);
     const older = await backUp(workerd);
@@ -135,7 +135,7 @@ describe('against a Worker', () => {
     await succeed(workerd, 'restore', latest);
   });
 
-  test('[EDGE-20] backups from both sides of a revocation give the same room in any order', async () => {
+  test('backups from both sides of a revocation give the same room in any order', async () => {
     const [workerd, old] = [await start(), newRoom(createSealedSecret())];
     const forget = () => succeed(workerd, 'forget', old.room);
     await keepKeys(workerd, old, ['early', 'victim']);
@@ -172,7 +172,7 @@ describe('against a Worker', () => {
     expect(await valuesIn(workerd, next)).toEqual(['early', 'refilled', 'twin', 'victim']);
   });
 
-  test('[EDGE-20] a restore that a deployment interrupts leaves the room as it was', async () => {
+  test('a restore that a deployment interrupts leaves the room as it was', async () => {
     const [workerd, place] = [await start(), newRoom()];
     await keepKeys(workerd, place, ['tea']);
     const { id } = (await (await call(workerd, 'list', { after: '' })).json()).result[0];
@@ -186,7 +186,7 @@ describe('against a Worker', () => {
     expect(await valuesIn(workerd, place)).toEqual(['tea']);
   });
 
-  test('[EDGE-20] a request to keep a room during its transfer does not take the keeper from its tabs', async () => {
+  test('a request to keep a room during its transfer does not take the keeper from its tabs', async () => {
     const [workerd, room] = [await start(), 'kitchen'];
     await keepKeys(workerd, { room }, ['tea']);
     await workerd.restart();
@@ -202,7 +202,7 @@ describe('against a Worker', () => {
     expect(await (await TestClient.join(href, name, bob)).hear()).toMatchObject(withKeeper);
   });
 
-  test("[KEEP-60] an account's deleted room stays deleted on the next host, until it is restored", async () => {
+  test("an account's deleted room stays deleted on the next host, until it is restored", async () => {
     const first = await start({ main: fileURLToPath(new URL('worker-with-hook.fixture.ts', import.meta.url)) });
     const [place, folder, second] = [newRoom(), await newFolder(), await start()];
     await fetch(`${first.url}/ada`, { method: 'PUT', body: '{}' });
@@ -237,7 +237,7 @@ describe('against a Worker', () => {
     ['no token', '', '', 404, 'commands are off'],
     ['a short token', 'short', 'short', 404, 'commands are off'],
     ['another token', `${token}!`, '', 403, 'token is wrong'],
-  ])('[EDGE-21] a Worker with %s lets no call reach an object', async (_, own, given, status, text) => {
+  ])('a Worker with %s lets no call reach an object', async (_, own, given, status, text) => {
     const workerd = await Workerd.start({ hasKeeper: true, variables: own ? { TABRING_OPERATOR_TOKEN: own } : {} });
     onTestFinished(() => workerd.close());
     for (const method of ['list', 'forget', 'restore', 'read?id=0123456789abcdef'])
@@ -247,7 +247,7 @@ describe('against a Worker', () => {
     expect([await workerd.constructions(), await readdir(backup)]).toEqual([0, []]);
   });
 
-  test('[EDGE-22] health, status and check name a used-up plan, and a backup needs no writes', async () => {
+  test('health, status and check name a used-up plan, and a backup needs no writes', async () => {
     const workerd = await start();
     const health = async () => (await fetch(`${workerd.url}/healthz`, { headers: { Connection: 'close' } })).text();
     await keepKeys(workerd, newRoom(), ['tea']);

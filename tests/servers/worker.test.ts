@@ -268,7 +268,7 @@ describe('[EDGE-1] the page', () => {
     return lines;
   }
 
-  test('[SIG-16] tabring check passes, also with the STUN server that the Worker names', async () => {
+  test('tabring check passes, also with the STUN server that the Worker names', async () => {
     const stun = await startServer({ host: '127.0.0.1', stun: { port: 0 } });
     onTestFinished(() => stun.close());
     const variables = { TABRING_STUN: `127.0.0.1:${stun.stun.state === 'on' && stun.stun.port}` };
@@ -277,7 +277,7 @@ describe('[EDGE-1] the page', () => {
     expect(verdicts).toEqual(['ok page', 'ok WebSocket', 'ok origin', 'ok STUN', 'note TURN']);
   });
 
-  test('[SIG-16] tabring check names the fix for a page from elsewhere, and for a wrong setting', async () => {
+  test('tabring check names the fix for a page from elsewhere, and for a wrong setting', async () => {
     const page = await run({ assets: await pageFolder(), variables: { TABRING_ROOMS: 0 } });
     const signaling = await run();
     expect(await linesOf(page.url, signaling.url)).toContainEqual(

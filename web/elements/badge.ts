@@ -1,4 +1,4 @@
-/** `<tabring-badge>` ([APP-3]). Invariant: it cuts no text, and a notice that would change its height floats above the page ([APP-8]). */
+/** `<tabring-badge>`. Invariant: it cuts no text, and a notice that would change its height floats above the page. */
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { takeFailure } from '../../src/api/failed-opening.ts';

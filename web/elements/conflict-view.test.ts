@@ -6,7 +6,7 @@ import { MemoryHub } from '../../src/testing/index.ts';
 import { showConflict } from './conflict-view.ts';
 import type { Menu, Press, View } from './view.ts';
 
-test('[BACK-12] without snapshots, the menu downloads a backup before it goes back', async ({ onTestFinished }) => {
+test('without snapshots, the menu downloads a backup before it goes back', async ({ onTestFinished }) => {
   const { store } = await device(new MemoryHub());
   await within(store.bytes.put('note', Uint8Array.of(1)));
   const [click, restore] = [vi.fn(), vi.fn()];

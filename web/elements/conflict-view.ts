@@ -1,4 +1,4 @@
-/** Previews a text with and without a restore that has met a concurrent edit, and lets the user choose ([BACK-11]). */
+/** Previews a text with and without a restore that has met a concurrent edit, and lets the user choose. */
 
 import { html } from 'lit';
 import { openSync, type Store } from '../../src/index.ts';
@@ -21,7 +21,7 @@ export function showConflict(menu: Menu, store: Store<unknown>): void {
   const [now, without] = [document.text(), conflict.text()];
   const keep = (): Promise<void> => conflict.dismiss().then(() => menu.show(ended('conflictKept')));
   const goBack = async (signal: AbortSignal): Promise<void> => {
-    // The present text must outlast this: in a backup ([BACK-12]), or in the snapshot that the keeper takes for any restore ([DAY-1]).
+    // The present text must outlast this: in a backup, or in the snapshot that the keeper takes for any restore ([DAY-1]).
     const { saved, saving } = openSync(store).snapshot();
     if (saving || saved !== 'server' || !keepsSnapshots(store)) await saveBackup(menu, store, signal);
     signal.throwIfAborted();

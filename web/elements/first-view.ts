@@ -1,5 +1,5 @@
 /**
- * The menu's list of entries. Invariant: while it shows, no entry moves ([APP-8]). An entry that stops working is disabled, and one that
+ * The menu's list of entries. Invariant: while it shows, no entry moves. An entry that stops working is disabled, and one that
  * begins to work comes last.
  */
 import { html, nothing } from 'lit';

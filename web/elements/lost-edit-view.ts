@@ -1,4 +1,4 @@
-/** Shows the values of a lost edit to a user who knows no JSON ([APP-31]). */
+/** Shows the values of a lost edit to a user who knows no JSON. */
 import { html } from 'lit';
 import type { TextName } from './english.ts';
 import type { LostEdit } from './lost-edits.ts';

@@ -11,7 +11,7 @@ import { Words } from './words.ts';
 
 const lostOn = (store: object) => lostEditsOf(itemConflictsOf(store).all(), undefined);
 
-test('[APP-31] of three writers, each loser decides on her own value, outside of undo', async () => {
+test('of three writers, each loser decides on her own value, outside of undo', async () => {
   const { opened: all, a, b, c } = await ring(3);
   const lists = [await todosOf(a), await todosOf(b), await todosOf(c)] as const;
   await within(lists[0].set('one', tea));
@@ -39,7 +39,7 @@ test('[APP-31] of three writers, each loser decides on her own value, outside of
   expect([...lists[0].snapshot().items]).toEqual([['one', { ...tea, title: 'gin' }]]);
 });
 
-test('[APP-31] a choice writes its fields in one edit, so a schema checks them together', async () => {
+test('a choice writes its fields in one edit, so a schema checks them together', async () => {
   const { opened: all, a, b } = await ring(3);
   const schema = v.pipe(
     v.object({ from: v.number(), to: v.number() }),
@@ -60,7 +60,7 @@ test('[APP-31] a choice writes its fields in one edit, so a schema checks them t
   expect([mine.get('one'), mine.conflicts('one')]).toEqual([{ from: 7, to: 8 }, {}]);
 });
 
-test('[APP-31] a page that cannot write offers no choice', () => {
+test('a page that cannot write offers no choice', () => {
   const situation = { state: undefined, alarms: [], isClosed: false, hasNewVersion: false, options: undefined };
   const tells = (change: object): boolean =>
     noticesOf({ ...situation, hasLostEdit: true, ...change }).some(({ text }) => text === 'lostEdit');
@@ -77,6 +77,6 @@ test.each<[unknown, string]>([
   [[], '(empty)'],
   [['tea', { from: 1, to: [2, 3] }], 'tea, (from: 1, to: (2, 3))'],
   [{ id: 'x', name: 'bill.png', type: 'image/png', size: 2000 }, 'bill.png (2 kB)'],
-])('[APP-31] the value %j reads as %s', (value, text) => {
+])('the value %j reads as %s', (value, text) => {
   expect(textOf(value, new Words('en'))).toBe(text);
 });

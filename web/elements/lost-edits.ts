@@ -1,4 +1,4 @@
-/** The items in which a value of this device has lost against a concurrent write ([APP-31]). */
+/** The items in which a value of this device has lost against a concurrent write. */
 import { titleOf } from '../../src/backup/restore/labels.ts';
 import type { FieldChoice, ItemConflict } from '../../src/store/extensions/open-collection.ts';
 import type { BadgeElement } from './api.ts';

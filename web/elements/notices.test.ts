@@ -52,7 +52,7 @@ test('the notice of a move leads to the other rooms of the device', () => {
   ]);
 });
 
-test('[SIG-40] a refusal also names the network, since a page cannot tell who has blocked its socket', () => {
+test('a refusal also names the network, since a page cannot tell who has blocked its socket', () => {
   const state = { server: 'refused' } as SyncState;
   const notices = noticesOf({ state, alarms: [], isClosed: false, hasNewVersion: false, options: undefined });
   for (const { text } of [...notices, failureNotice(new SignalingError('refused', ''))])
@@ -85,7 +85,7 @@ test.each([
   expect(failureNotice(error)).toMatchObject({ text, remedies: [remedy] });
 });
 
-test('[NAME-3] an unnamed room has one nickname at all addresses, and rooms with one name differ', () => {
+test('an unnamed room has one nickname at all addresses, and rooms with one name differ', () => {
   const invitation = createInvitation('list');
   expect(nicknameOf(formatInvitation(invitation, movedTo))).toBe(nicknameOf(formatInvitation(invitation)));
   const rooms = [

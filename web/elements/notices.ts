@@ -52,7 +52,7 @@ export interface Situation {
   readonly isOutdated?: boolean | undefined;
   readonly hasOtherRooms?: boolean | undefined;
   readonly hasConflict?: boolean | undefined;
-  /** Whether a value of this device has lost in an item ([APP-31]). */
+  /** Whether a value of this device has lost in an item. */
   readonly hasLostEdit?: boolean | undefined;
   /** Whether the browser profile has turned out to be a copy ([ID-21]). */
   readonly isCopied?: boolean | undefined;
@@ -97,7 +97,7 @@ function problemNotice(problem: Problem, state: SyncState, { hasOtherRooms, isCo
   return { ...moved, additions: [...additions, 'movedOtherRooms'], remedies: [...remedies, 'rooms'] };
 }
 
-/** The page at the new address cannot read this one's data ([SIG-42]). */
+/** The page at the new address cannot read this one's data. */
 function movedNotice({ unsynced, saving, saved, server, reach, keeper, setAside }: SyncState): Notice {
   if (setAside) return { ...notice('moved', 'card', 'setAside'), additions: ['setAsideNotice'] };
   if (unsynced === 0 && !saving && saved !== 'checking') {

@@ -1,4 +1,4 @@
-/** The page that takes the application's place after a logout ([INV-7]). */
+/** The page that takes the application's place after a logout. */
 import { pageButtonStyle } from './styles.ts';
 import type { Words } from './words.ts';
 

@@ -1,4 +1,4 @@
-/** A list in which the user chooses what a restore brings back or removes ([BACK-6]). The invariant: no row that the search hides is chosen. */
+/** A list in which the user chooses what a restore brings back or removes. The invariant: no row that the search hides is chosen. */
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { AddedEntry, RestoreEntry } from '../../src/index.ts';

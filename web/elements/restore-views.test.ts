@@ -18,7 +18,7 @@ test.for([
   { verb: 'replaces', id: '1', button: 'restoreChanges', after: 'tea' },
   { verb: 'removes', id: '2', button: 'restoreRemove', after: undefined },
 ])(
-  '[BACK-12] the menu downloads unsynced edits before a restore $verb them',
+  'the menu downloads unsynced edits before a restore $verb them',
   async ({ id, button, after }, { onTestFinished }) => {
     const { store } = await device(new MemoryHub());
     const cards = await within(openCollection<{ title: string }>(store, 'card/'));
@@ -58,7 +58,7 @@ test.for([
   },
 );
 
-test('[BACK-6] nothing is preselected, and "Select all" leaves out unused files', () => {
+test('nothing is preselected, and "Select all" leaves out unused files', () => {
   const missing = { name: '', state: 'missing' as const, files: [] };
   const picker = restorePicker([
     { ...missing, kind: 'item', key: 'note', documents: ['text'] },
@@ -73,7 +73,7 @@ test('[BACK-6] nothing is preselected, and "Select all" leaves out unused files'
   expect([picker.chosen.map(({ key }) => key), picker.hasAll, rows.length]).toEqual([['note', 'used'], true, 3]);
 });
 
-test('[BACK-6] "Mark all for removal" leaves out the texts of items, which have rows of their own', () => {
+test('"Mark all for removal" leaves out the texts of items, which have rows of their own', () => {
   const added = { name: '', checksum: '', files: [] };
   const picker = removalPicker([
     { ...added, kind: 'item', key: 'note', documents: ['text'] },

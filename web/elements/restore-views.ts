@@ -1,4 +1,4 @@
-/** The menu's way from a backup to a restored room: reading, preview, progress and result ([BACK-6]). */
+/** The menu's way from a backup to a restored room: reading, preview, progress and result. */
 import { html, nothing } from 'lit';
 import {
   createInvitation,
@@ -99,7 +99,7 @@ const preview = (
     const [only, remove] = [picker.chosen, removals.chosen];
     const isRemoving = remove.length > 0;
     const here = (keepChanges: boolean) => async (signal: AbortSignal) => {
-      // This device may have the only copy of the edits that the restore replaces ([BACK-12]).
+      // This device may have the only copy of the edits that the restore replaces.
       const { saved, saving } = openSync(store).snapshot();
       if (!keepChanges && (saving || saved === 'device' || saved === 'checking')) await saveBackup(menu, store, signal);
       const done = await restore(store, { keepChanges, only, ...(isRemoving && !keepChanges && { remove }) });

@@ -1,4 +1,4 @@
-/** The names under which the menu shows rooms ([NAME-3]). */
+/** The names under which the menu shows rooms. */
 import type { PageRoom } from '../../src/index.ts';
 
 /** They read the same in English and in German. Changing the list renames every unnamed room. */

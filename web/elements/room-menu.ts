@@ -1,4 +1,4 @@
-/** `<tabring-room-menu>`: a button, and a dialog with one view at a time ([APP-4]). Invariant: one action runs at a time, and its failure shows. */
+/** `<tabring-room-menu>`: a button, and a dialog with one view at a time. Invariant: one action runs at a time, and its failure shows. */
 import { html, nothing, type PropertyValues } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { logoutFolder } from '../../src/api/logout-marks.ts';

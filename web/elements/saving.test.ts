@@ -5,7 +5,7 @@ import { followCalmly, isSavedSoon } from './saving.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('[APP-3] "Saving" begins with the first keystroke, and ends once, after the last', () => {
+test('"Saving" begins with the first keystroke, and ends once, after the last', () => {
   let state = {} as SyncState;
   const subscribe = vi.fn();
   const shown: unknown[] = [];
@@ -39,17 +39,17 @@ function shownDuring(...steps: (readonly [ms: number, change: Partial<SyncState>
 
 const edit = [100, { saving: true, saved: 'device' }] as const;
 
-test('[APP-8] a series of edits is one "Saving"', () => {
+test('a series of edits is one "Saving"', () => {
   const series = Array.from({ length: 5 }, () => [edit, [1900, {}] as const]).flat();
   expect(shownDuring(...series, [2000, {}])).toEqual(['0 saving', '1100 server', '2000 saving', '11100 server']);
 });
 
-test('[APP-8] a write on its way shows as on this device only if it takes long', () => {
+test('a write on its way shows as on this device only if it takes long', () => {
   expect(shownDuring(edit, [2000, { saved: 'device' }], [1, {}])).toEqual(['0 saving', '2100 server']);
   expect(shownDuring(edit, [9000, { saved: 'device' }])).toEqual(['0 saving', '3100 device']);
 });
 
-test('[APP-8] the edit of another device shows as "receiving" only if it takes long', () => {
+test('the edit of another device shows as "receiving" only if it takes long', () => {
   const receiving = { freshness: 'receiving' } as const;
   expect(shownDuring([100, {}], [300, receiving], [600, {}], [900, receiving])).toEqual(['0 server', '1700 receiving']);
 });
@@ -57,7 +57,7 @@ test('[APP-8] the edit of another device shows as "receiving" only if it takes l
 test.each([
   [2000, true],
   [60_000, false],
-])('[SYNC-16] a write of %i ms ends before a reload has to ask: %s', async (ms, isSaved) => {
+])('a write of %i ms ends before a reload has to ask: %s', async (ms, isSaved) => {
   const end = Date.now() + ms;
   const answer = isSavedSoon({ snapshot: () => ({ saving: Date.now() < end }) as SyncState });
   await vi.advanceTimersByTimeAsync(5000);

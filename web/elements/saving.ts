@@ -1,4 +1,4 @@
-/** How the elements follow the writes under way ([APP-3], [SYNC-16]). */
+/** How the elements follow the writes under way. */
 import type { Sync, SyncState } from '../../src/index.ts';
 
 /** In ms. */

@@ -1,4 +1,4 @@
-/** The menu's list of the room's snapshots. The chosen one is restored like a backup ([DAY-4]). */
+/** The menu's list of the room's snapshots. The chosen one is restored like a backup. */
 import { html, nothing } from 'lit';
 import { type EarlierDay, fetchDay, listDays, type Store } from '../../src/index.ts';
 import { showPreview } from './restore-views.ts';

@@ -1,4 +1,4 @@
-/** The menu's view of the room's space, and of its unused files ([BLOB-16]). */
+/** The menu's view of the room's space, and of its unused files. */
 import { html, nothing } from 'lit';
 import { openSync, type RoomSpace, roomSpace, type Store } from '../../src/index.ts';
 import type { FileCleanup, UnusedFile } from '../../src/store/extensions/file-cleanup.ts';

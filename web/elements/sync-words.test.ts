@@ -26,12 +26,12 @@ test.each([
   [{ stopped: true }, 'Changes are not being saved', false],
   [{ stopped: true, saving: true }, 'Changes are not being saved', false],
   [{ lost: true }, 'Changes may be lost', false],
-] as const)('[APP-3] with %o, the badge says "%s"', (change, text, isGreen) => {
+] as const)('with %o, the badge says "%s"', (change, text, isGreen) => {
   const state = { ...well, ...change };
   expect([statusOf(state, new Words('en')), isAllWell(state)]).toEqual([text, isGreen]);
 });
 
-test('[APP-3] a device that cannot save is not told to go on working, and to be alone is no problem', () => {
+test('a device that cannot save is not told to go on working, and to be alone is no problem', () => {
   const offline = { ...well, reach: 'offline' } as const;
   expect(problemOf(offline, ['isolated'])).toBe('offline');
   expect(problemOf(offline, ['storage-full'])).toBe('noSpace');

@@ -1,4 +1,4 @@
-/** The badge's words for a store's state ([APP-3]). */
+/** The badge's words for a store's state. */
 import type { AlarmCode, SyncState } from '../../src/index.ts';
 import type { Words } from './words.ts';
 

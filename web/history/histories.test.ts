@@ -62,7 +62,7 @@ function inspect(store: Store<string[]>, all: readonly Store<string[]>[], signal
 const settle = () => vi.advanceTimersByTimeAsync(500);
 
 test.each([undefined, createSealedSecret()])(
-  '[INSP-15] a merge that keeps only the first sibling shows what it has dropped',
+  'a merge that keeps only the first sibling shows what it has dropped',
   async (secret) => {
     const { opened, a, b, c } = await ring(3, secret ? { secret } : {});
     const { rows, story } = inspect(a, opened);
@@ -88,7 +88,7 @@ test.each([undefined, createSealedSecret()])(
   },
 );
 
-test('[INSP-14] a restore is named as one in each tab, and a command has no history', async () => {
+test('a restore is named as one in each tab, and a command has no history', async () => {
   const { opened, a, b } = await ring(3);
   const inspected = [a, b].map((store) => inspect(store, opened));
   const restore = async (): Promise<void> => {
@@ -108,7 +108,7 @@ test('[INSP-14] a restore is named as one in each tab, and a command has no hist
   }
 });
 
-test('[INSP-15] a merge of an item drops the loser of a conflict, but no share of a counter', async () => {
+test('a merge of an item drops the loser of a conflict, but no share of a counter', async () => {
   const { opened, a, b } = await ring(3);
   const { rows } = inspect(a, opened);
   const [ofA, ofB] = await within(Promise.all([openCollection(a, 'poll/'), openCollection(b, 'poll/')]));
@@ -127,7 +127,7 @@ test('[INSP-15] a merge of an item drops the loser of a conflict, but no share o
   expect(merge).not.toContain('−votes');
 });
 
-test('[INSP-15] a merge that keeps one of two carts with equal quantities drops the other', async () => {
+test('a merge that keeps one of two carts with equal quantities drops the other', async () => {
   const { opened, a } = await ring(1);
   const { rows } = inspect(a, opened);
   const withEgg = (cart = addWinsMap.emptyMap(), editor = 'ann') =>
@@ -141,7 +141,7 @@ test('[INSP-15] a merge that keeps one of two carts with equal quantities drops 
   expect(rows('cart').at(-1)).toBe('D4 a −2 × egg@D3: It replaced D2 and D3.');
 });
 
-test('[INSP-15] a merge drops nothing that a branch had changed, and adds what it brings back', async () => {
+test('a merge drops nothing that a branch had changed, and adds what it brings back', async () => {
   const { opened, a } = await ring(1);
   const { rows } = inspect(a, opened);
   for (const [key, merged] of Object.entries({ right: ['milk', 'eggs'], wrong: ['tea', 'milk', 'eggs'] })) {
@@ -155,7 +155,7 @@ test('[INSP-15] a merge drops nothing that a branch had changed, and adds what i
   ]);
 });
 
-test.each([false, true])('[INSP-16] the delete of an item names its device (offline: %s)', async (isOffline) => {
+test.each([false, true])('the delete of an item names its device (offline: %s)', async (isOffline) => {
   const { opened, a, b, c } = await ring(3);
   const [ann, ben, cem] = await within(Promise.all([a, b, c].map((store) => openCollection(store, 'card/'))));
   await within(cem?.set('1', { title: 'tea', count: 1 }) ?? nobody());
@@ -176,7 +176,7 @@ test.each([false, true])('[INSP-16] the delete of an item names its device (offl
   ]);
 });
 
-test('[INSP-16] the tombstone of a seeded item is a delete', async () => {
+test('the tombstone of a seeded item is a delete', async () => {
   const { opened, a, b } = await ring(2, { secret: createSealedSecret() });
   const { rows, histories } = inspect(a, opened);
   const cards = await within(openCollection(b, 'card/'));
@@ -188,7 +188,7 @@ test('[INSP-16] the tombstone of a seeded item is a delete', async () => {
   expect(rows('card/1').at(-1)).toMatch(/^D\d deleted by b −title: "green"/);
 });
 
-test('[INSP-16] a delete before the inspector was mounted is not blamed on one of its candidates', async () => {
+test('a delete before the inspector was mounted is not blamed on one of its candidates', async () => {
   const { opened, a, b, c } = await ring(3);
   await within(b.put('list', ['tea']));
   await within(c.delete('list'));
@@ -198,7 +198,7 @@ test('[INSP-16] a delete before the inspector was mounted is not blamed on one o
   expect(rows('list').at(-1)).toMatch(/^D1 deleted by (b or c|c or b):/);
 });
 
-test('[INSP-15] an offline edit of an item branches off where its device was cut off, and the edge is uncertain', async () => {
+test('an offline edit of an item branches off where its device was cut off, and the edge is uncertain', async () => {
   const { opened, a, b } = await ring(3);
   const { story } = inspect(a, opened);
   const [ann = nobody(), ben = nobody()] = await within(
@@ -229,7 +229,7 @@ function split(opened: readonly Store<string[]>[], ...groups: (readonly Store<st
 const sync = () => vi.advanceTimersByTimeAsync(25_000);
 
 test.each(['before', 'after'])(
-  '[INSP-15] a version that comes by sync is not blamed, and excuses no merge, if it was written %s its rivals',
+  'a version that comes by sync is not blamed, and excuses no merge, if it was written %s its rivals',
   async (order) => {
     const { opened, a, b, c } = await ring(3);
     const { rows, story, listed } = inspect(b, opened);
@@ -352,7 +352,7 @@ async function randomWrites(seed: number, opened: readonly Store<string[]>[], ha
 const nameOf = ({ version }: VersionNode) => dotName(version.dot);
 
 test.each([1, 2, 3, 4])(
-  '[INSP-15] seed %i: at an owner, the edges lead exactly to the latest writes of each context',
+  'seed %i: at an owner, the edges lead exactly to the latest writes of each context',
   async (seed) => {
     const { opened, a } = await ring(3);
     const { story } = inspect(a, opened);
@@ -373,38 +373,35 @@ test.each([1, 2, 3, 4])(
 
 const seeds = Array.from({ length: Number(process.env.SEEDS ?? 6) }, (_, at) => at + 1);
 
-test.each(seeds)(
-  '[INSP-15] seed %i: with cuts, no tab draws a certain edge, value or delete that is false',
-  async (seed) => {
-    const { opened } = await ring(4);
-    const inspectors = opened.map((store) => inspect(store, opened));
-    const writes = new Map((await randomWrites(seed, opened, true)).map((write) => [dotName(write.dot), write]));
-    let checked = 0;
-    for (const [at, { story }] of inspectors.entries()) {
-      await within(opened[at]?.inspect('list', { values: true }) ?? nobody());
-      const shown = story('list');
-      for (const node of versionsIn(shown.nodes)) {
-        const { deletedBy, past } = node.version;
-        if (deletedBy) expect(deletedBy.map((each) => writes.get(dotName(each))?.value)).toContain(undefined);
-        if (deletedBy?.[1]) continue;
-        const { context, value } = writes.get(nameOf(node)) ?? nobody();
-        expect(shown.contentOf(node.version)?.value ?? value).toEqual(value);
-        for (const { to, isCertain } of node.edges) {
-          if (!isCertain || to.kind === 'gap' || to.version.deletedBy?.[1]) continue;
-          expect(covers(context, to.version.dot), `${nameOf(node)} → ${nameOf(to)}`).toBe(true);
-          checked += 1;
-        }
-        // The drawn clock is the writer's, or says that it is an upper bound.
-        expect([nameOf(node), minus(context, past), node.isCertain ? minus(past, context) : []]).toEqual([
-          nameOf(node),
-          [],
-          [],
-        ]);
+test.each(seeds)('seed %i: with cuts, no tab draws a certain edge, value or delete that is false', async (seed) => {
+  const { opened } = await ring(4);
+  const inspectors = opened.map((store) => inspect(store, opened));
+  const writes = new Map((await randomWrites(seed, opened, true)).map((write) => [dotName(write.dot), write]));
+  let checked = 0;
+  for (const [at, { story }] of inspectors.entries()) {
+    await within(opened[at]?.inspect('list', { values: true }) ?? nobody());
+    const shown = story('list');
+    for (const node of versionsIn(shown.nodes)) {
+      const { deletedBy, past } = node.version;
+      if (deletedBy) expect(deletedBy.map((each) => writes.get(dotName(each))?.value)).toContain(undefined);
+      if (deletedBy?.[1]) continue;
+      const { context, value } = writes.get(nameOf(node)) ?? nobody();
+      expect(shown.contentOf(node.version)?.value ?? value).toEqual(value);
+      for (const { to, isCertain } of node.edges) {
+        if (!isCertain || to.kind === 'gap' || to.version.deletedBy?.[1]) continue;
+        expect(covers(context, to.version.dot), `${nameOf(node)} → ${nameOf(to)}`).toBe(true);
+        checked += 1;
       }
+      // The drawn clock is the writer's, or says that it is an upper bound.
+      expect([nameOf(node), minus(context, past), node.isCertain ? minus(past, context) : []]).toEqual([
+        nameOf(node),
+        [],
+        [],
+      ]);
     }
-    expect(checked).toBeGreaterThan(20);
-  },
-);
+  }
+  expect(checked).toBeGreaterThan(20);
+});
 
 /** Each write adds a new element, and may remove one. Its merge keeps all siblings or one. Cuts change in stages, so tabs miss versions. */
 async function randomEdits(seed: number, opened: readonly Store<string[]>[]): Promise<Write[]> {
@@ -458,7 +455,7 @@ function dropsOf(write: Write, writes: readonly Write[]) {
 }
 
 test.each(seeds)(
-  '[INSP-15] seed %i: with heals in stages, a row blames a write only for what it dropped, and hides none of that',
+  'seed %i: with heals in stages, a row blames a write only for what it dropped, and hides none of that',
   async (seed) => {
     const { opened } = await ring(4);
     const inspectors = opened.map((store) => inspect(store, opened));
@@ -482,7 +479,7 @@ test.each(seeds)(
   },
 );
 
-test('[INSP-14] a history keeps its latest versions, and the older ones become a gap', async () => {
+test('a history keeps its latest versions, and the older ones become a gap', async () => {
   const { opened, a } = await ring(1);
   const { story } = inspect(a, opened);
   const write = async () => {
@@ -495,7 +492,7 @@ test('[INSP-14] a history keeps its latest versions, and the older ones become a
   expect(rowsOf(versions).every(({ lane }) => lane === 0)).toBe(true);
 });
 
-test('[INSP-14] a refused put is no version, and recording ends with the last inspector', async () => {
+test('a refused put is no version, and recording ends with the last inspector', async () => {
   const { opened, a } = await ring(1);
   const mounted = new AbortController();
   const { story } = inspect(a, opened, mounted.signal);
@@ -508,7 +505,7 @@ test('[INSP-14] a refused put is no version, and recording ends with the last in
   expect(story('list').nodes).toHaveLength(stored);
 });
 
-test('[INSP-14] an error of the recording does not stop the store', async () => {
+test('an error of the recording does not stop the store', async () => {
   const { a } = await ring(1);
   const complaint = vi.spyOn(console, 'error').mockImplementation(() => undefined);
   const steps = () => ({ ...internalsOf(a).steps(), state: nobody });

@@ -1,5 +1,5 @@
 /**
- * The histories of a store's keys, recorded from the steps of its node while an inspector is mounted ([INSP-14]). Invariant: they are only
+ * The histories of a store's keys, recorded from the steps of its node while an inspector is mounted. Invariant: they are only
  * in memory, have a bounded size, and cause no message.
  */
 import type { Store } from '../../src/api/api.ts';

@@ -1,5 +1,5 @@
 /**
- * A key's history as a graph, like the paper's Figure 3 ([INSP-15]). Each version is a row of a list, and a button that shows what it added
+ * A key's history as a graph, like the paper's Figure 3. Each version is a row of a list, and a button that shows what it added
  * and dropped. Invariant: the rows say in words all that the lines show, and values are only ever text.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';

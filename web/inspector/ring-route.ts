@@ -8,7 +8,7 @@ import { formatRoute, type RingRoute } from '../routes/router.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { base } from '../theme/shared.ts';
 
-// The frame is loaded with this module, so that it is there if the server goes away ([HOST-1]).
+// The frame is loaded with this module, so that it is there if the server goes away.
 defineInspector(async () => undefined);
 
 export class RingPage extends LitElement {

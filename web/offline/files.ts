@@ -1,4 +1,4 @@
-/** Answers the requests of a tab from the build of that tab ([APP-21]). */
+/** Answers the requests of a tab from the build of that tab. */
 import { type FetchEvent, scope } from './globals.ts';
 import { ownKeyFor } from './own-build.ts';
 import { login } from './pages.ts';

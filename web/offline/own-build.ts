@@ -1,4 +1,4 @@
-/** The build of this worker, which Workbox downloads. Invariant: only verified files are stored ([APP-20]). */
+/** The build of this worker, which Workbox downloads. Invariant: only verified files are stored. */
 import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
 import { type BuiltFile, isContentOf, isPage, mayBeEdited, mayBeRecoded, revisionOf } from '../../src/wire/revision.ts';
 import { type FetchEvent, type LastingEvent, worker } from './globals.ts';

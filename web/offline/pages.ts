@@ -1,4 +1,4 @@
-/** Answers navigations. Invariant: while the build is whole, only a login waits for the network ([APP-1], [APP-23]). */
+/** Answers navigations. Invariant: while the build is whole, only a login waits for the network. */
 
 import { stampName } from '../../src/wire/revision.ts';
 import { type FetchEvent, scope } from './globals.ts';
@@ -32,7 +32,7 @@ export function answerNavigation(event: FetchEvent): void {
 async function pageFor(event: FetchEvent, key: string): Promise<Response> {
   const { request, resultingClientId } = event;
   const [page, isWhole] = await Promise.all([stored(key), isOwnBuildWhole()]);
-  // The browser, or another application of this origin, has deleted files ([APP-24]).
+  // The browser, or another application of this origin, has deleted files.
   if (!isWhole) event.waitUntil(storeOwnBuild());
   const answer = page ? ((await inPlaceOfPage(request, isWhole)) ?? page) : await fetch(request);
   event.waitUntil(assign(resultingClientId, answer === page ? ownBuild : ofNetwork).then(() => sweep(ownBuild)));

@@ -1,6 +1,6 @@
 /**
- * Stores the page in the browser, which then opens it without the server ([HOST-1]). A worker takes over as soon as its build is whole, so
- * the next load has that build, even if no code of the page runs ([APP-21]). Open tabs keep theirs ([HOST-1]).
+ * Stores the page in the browser, which then opens it without the server. A worker takes over as soon as its build is whole, so
+ * the next load has that build, even if no code of the page runs. Open tabs keep theirs.
  */
 import { answerRequest } from './files.ts';
 import { worker } from './globals.ts';

@@ -1,6 +1,6 @@
 /**
  * The files of all builds in one cache, with notes that say which build each tab and worker uses. Invariant: a file stays while a note
- * names it ([APP-21]). The cache and its keys are Workbox's.
+ * names it. The cache and its keys are Workbox's.
  */
 
 import type { BuiltFile } from '../../src/wire/revision.ts';

@@ -1,4 +1,4 @@
-/** The build of each tab, and of each worker of a tab. Invariant: a tab keeps the build that it began with ([APP-21]). */
+/** The build of each tab, and of each worker of a tab. Invariant: a tab keeps the build that it began with. */
 import { worker } from './globals.ts';
 import { ownBuild } from './own-build.ts';
 import { type Build, buildOf, fileOf, keyIn, note, storedFiles } from './stored-builds.ts';

@@ -175,7 +175,7 @@ async function healAndSave({ here, heal }: Room, cart: AddWinsMap): Promise<void
   await here.store.update('cart', (siblings) => addWins([cart, ...siblings.filter(isAddWinsMap)]));
 }
 
-test('[DEMO-3] a click that is still being saved at the heal is a step of its own side', async () => {
+test('a click that is still being saved at the heal is a step of its own side', async () => {
   const tabs = await room();
   await tabs.cut();
   await tabs.there.buy('eggs');
@@ -187,7 +187,7 @@ test('[DEMO-3] a click that is still being saved at the heal is a step of its ow
 });
 
 test.each(['alone', 'merged'])(
-  '[DEMO-3] an addition of this side that arrives after the heal, %s, is not credited to the other side',
+  'an addition of this side that arrives after the heal, %s, is not credited to the other side',
   async (way) => {
     const tabs = await room();
     const { here, there } = tabs;
@@ -206,7 +206,7 @@ test.each(['alone', 'merged'])(
   },
 );
 
-test('[DEMO-3] the replay has restored carts, before and during the cut', async () => {
+test('the replay has restored carts, before and during the cut', async () => {
   const tabs = await room();
   const { here, page } = tabs;
   const saved = await cartIn(here.store);

@@ -1,6 +1,5 @@
 /**
- * How much this browser stores for the page, and whether it keeps it; with a button to ask for that, which only the user presses
- * ([STO-5]).
+ * How much this browser stores for the page, and whether it keeps it; with a button to ask for that, which only the user presses.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';

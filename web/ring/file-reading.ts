@@ -1,4 +1,4 @@
-/** Reads a file into a room, and says in words what it has done there, or would do ([FILE-6]). */
+/** Reads a file into a room, and says in words what it has done there, or would do. */
 import { msg, str } from '@lit/localize';
 import { isCommandKey } from '../../src/api/command-keys.ts';
 import { type ImportOptions, importRoom, type LineEffect, OtherFileError } from '../../src/index.ts';

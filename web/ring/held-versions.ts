@@ -47,7 +47,7 @@ export function holdingOf(inspected: readonly ReplicaState[]) {
   return { siblings, holders: nodes.filter(isCurrent), behind: nodes.filter((node) => !isCurrent(node)) };
 }
 
-/** Whether each owner has answered with a deletion, and no other node has a version that the deletions have not seen ([INSP-16]). */
+/** Whether each owner has answered with a deletion, and no other node has a version that the deletions have not seen. */
 export function isDeletedEverywhere(replicas: readonly ReplicaState[]): boolean {
   const owners = replicas.filter(({ role }) => role === 'primary');
   return (

@@ -1,5 +1,5 @@
 /**
- * Shows what restoring a file would change, and asks for confirmation ([FILE-5]). Invariant: nothing is written here, and the event
+ * Shows what restoring a file would change, and asks for confirmation. Invariant: nothing is written here, and the event
  * `yes` carries the prefix of the dry run that is shown.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';

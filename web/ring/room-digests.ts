@@ -1,5 +1,5 @@
 /**
- * Asks each node within reach for its digest ([MON-3]), every 2 s while its host shows digests. Invariant:
+ * Asks each node within reach for its digest, every 2 s while its host shows digests. Invariant:
  * there is no digest of a node that cannot be reached, or has not answered for a while. Commits stay known, with their times on
  * this tab's clock.
  */

@@ -139,7 +139,7 @@ test('a relayed copy and its answer fly through the relay', () => {
   ]);
 });
 
-test('[DEMO-3] the outcome of a write says that W was missed', () => {
+test('the outcome of a write says that W was missed', () => {
   const under = put.map(({ receipt, ...event }) => ({
     ...event,
     receipt: receipt && ({ ...receipt, quorum: 'under' } as const),

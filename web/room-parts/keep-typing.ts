@@ -1,5 +1,5 @@
 /**
- * Keeps what the user types or pastes into a field from the page ([APP-27]). Outside a shadow root, an event's target is the host. So the
+ * Keeps what the user types or pastes into a field from the page. Outside a shadow root, an event's target is the host. So the
  * page cannot see that a field has the focus, and would take the keys for its shortcuts.
  *
  * The invariant: the page gets a key's `keyup` if it has got its `keydown`, since libraries for shortcuts count the keys that are down.

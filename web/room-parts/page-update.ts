@@ -1,5 +1,5 @@
 /**
- * Knows when the page's service worker has a newer build ([HOST-1]). Invariant: a tab keeps the build that it began with until it is
+ * Knows when the page's service worker has a newer build. Invariant: a tab keeps the build that it began with until it is
  * reloaded.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';

@@ -10,7 +10,7 @@ function click(target: Element, detail: number): void {
     target.dispatchEvent(new MouseEvent(type, init));
 }
 
-test('[APP-30] after a double click on an element, a button of the application that cancels pointerdown gets its click', () => {
+test('after a double click on an element, a button of the application that cancels pointerdown gets its click', () => {
   const pressed: string[] = [];
   const buttonOf = (name: string) => {
     const button = document.body.appendChild(document.createElement('button'));
@@ -27,7 +27,7 @@ test('[APP-30] after a double click on an element, a button of the application t
   expect(pressed).toEqual(['element', 'bold']);
 });
 
-test('[APP-30] each quick click on a checkbox or on its label counts', () => {
+test('each quick click on a checkbox or on its label counts', () => {
   const label = document.body.appendChild(document.createElement('label'));
   const box = label.appendChild(Object.assign(document.createElement('input'), { type: 'checkbox' }));
   const text = label.appendChild(document.createElement('span'));
@@ -39,7 +39,7 @@ test('[APP-30] each quick click on a checkbox or on its label counts', () => {
   expect(changes).toBe(4);
 });
 
-test('[APP-30] a second click does not press what the first one has uncovered', () => {
+test('a second click does not press what the first one has uncovered', () => {
   const backdrop = document.body.appendChild(document.createElement('div'));
   const box = document.body.appendChild(Object.assign(document.createElement('input'), { type: 'checkbox' }));
   let clicks = 0;

@@ -1,5 +1,5 @@
 /**
- * The second click of a double click does nothing else ([APP-30]). Most buttons change their meaning, or put something else under the
+ * The second click of a double click does nothing else. Most buttons change their meaning, or put something else under the
  * pointer. A button with the attribute `data-repeats`, such as +, gets the second click, even if the first one has moved it.
  * If a checkbox, or any other element that is not a button, is still under the pointer, it gets the second click.
  *

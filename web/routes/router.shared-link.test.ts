@@ -82,7 +82,7 @@ const anyhow: Record<string, (text: string) => string> = {
   'with parameters before the #': (text) => text.replace('#', '?fbclid=1&ref=2#'),
 };
 
-describe('[HOST-6] a link leads into its room', () => {
+describe('a link leads into its room', () => {
   test.each(Object.entries(anyhow))('%s', (_, decorate) => {
     expect(parseRoute(decorate(link))).toEqual(room);
     const address = decorate(link).replace(/^</, '');
@@ -128,7 +128,7 @@ describe('[HOST-6] a link leads into its room', () => {
   });
 });
 
-describe('[HOST-3] names that look the same are one name', () => {
+describe('names that look the same are one name', () => {
   test.each([
     ['caf\u00E9', 'cafe\u0301'],
     ['kitchen', 'kitchen '],

@@ -86,7 +86,7 @@ describe('routes', () => {
     expect(parseRoute('#/r/50%/cart/%E0%A4')).toEqual({ page: 'cart', room: '50%', cart: '%E0%A4' });
   });
 
-  test('[SEC-2] new rooms are closed, differ by their bytes and need no escaping', () => {
+  test('new rooms are closed, differ by their bytes and need no escaping', () => {
     const room = newRoom((bytes) => bytes.fill(7));
     expect(room).toMatch(/^~[a-z]+-[a-z]+-[a-z2-9]{4}$/);
     expect(isClosed(room)).toBe(true);

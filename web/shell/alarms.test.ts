@@ -14,7 +14,7 @@ const names = nameMembers(view.members);
 
 const away = `${names('fixturebbbbb').name}, ${names('fixtureccccc').name}`;
 
-test('[MON-1] an alarm is read out once, with names in place of ids', () => {
+test('an alarm is read out once, with names in place of ids', () => {
   expect(newAlarms({ view, names }, new Set())).toEqual([
     `Alarm: Changes are waiting for absent tabs. 7 writes are kept here for nodes that have been away for long (${away}): open their tabs.`,
   ]);

@@ -1,4 +1,4 @@
-/** Stores the demo in the browser ([HOST-1]), and offers a newer build. */
+/** Stores the demo in the browser, and offers a newer build. */
 import { msg } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
 import { PageUpdate } from '../room-parts/page-update.ts';

@@ -12,7 +12,7 @@ test('an item is added by the tabs whose additions are left, not by those that t
   expect(addersOf(add(remove(both, 'honey'), 'honey', 1, 'three.z#1')).get('honey')).toEqual(['three']);
 });
 
-test('[DEMO-3] a line names all tabs that have added it, or none', () => {
+test('a line names all tabs that have added it, or none', () => {
   const names = nameNodes(['you', 'other', 'helper'], { typed: new Map(), simulated: ['helper'], kept: [] });
   expect(addedBy(['helper', 'you'].map(names))).toBe(`added by Helper 1 and ${names('you').name}`);
   expect(addedBy(['other', 'you'].map(names))).toBeUndefined();

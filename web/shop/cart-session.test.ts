@@ -278,7 +278,7 @@ describe('a cart', () => {
   });
 });
 
-describe('[API-2] a cart beside a version that cannot be decoded', () => {
+describe('a cart beside a version that cannot be decoded', () => {
   const broken = new DecodeError('not JSON', 'its context', [lemons], {});
 
   test('shows the readable versions, and updates when the other one is repaired', async () => {

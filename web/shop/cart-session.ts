@@ -166,7 +166,7 @@ export class CartSession {
     return this.#shown.cart;
   }
 
-  /** Whether the page shows the shop. If not, it leaves siblings as they are, so that the inspector can show them ([DEMO-2]). */
+  /** Whether the page shows the shop. If not, it leaves siblings as they are, so that the inspector can show them. */
   set isInView(isInView: boolean) {
     this.#isInView = isInView;
     this.#planWriteBack();

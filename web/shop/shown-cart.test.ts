@@ -53,7 +53,7 @@ async function shops() {
   };
 }
 
-test('[DEMO-1] a restored cart shows in each shop, and the next clicks change that cart', async () => {
+test('a restored cart shows in each shop, and the next clicks change that cart', async () => {
   const { ann, ben, restore, expectEverywhere } = await shops();
   ann.add('honey', 4);
   ben.add('eggs');
@@ -69,7 +69,7 @@ test('[DEMO-1] a restored cart shows in each shop, and the next clicks change th
   expect(ann.state.isReplaced).toBe(false);
 });
 
-test('[DEMO-1] a deleted cart is empty, and stays so beside the next click', async () => {
+test('a deleted cart is empty, and stays so beside the next click', async () => {
   const { ann, there, expectEverywhere } = await shops();
   await within(there.delete(key));
   await expectEverywhere('');
@@ -77,7 +77,7 @@ test('[DEMO-1] a deleted cart is empty, and stays so beside the next click', asy
   await expectEverywhere('1 milk');
 });
 
-test('[DEMO-1] clicks that are not saved yet go on top of a restored cart, once each', async () => {
+test('clicks that are not saved yet go on top of a restored cart, once each', async () => {
   const { ann, here, restore, expectEverywhere } = await shops();
   ann.add('eggs');
   ann.add('honey', 2);
@@ -93,7 +93,7 @@ test('[DEMO-1] clicks that are not saved yet go on top of a restored cart, once 
   await expectEverywhere('2 honey, 1 milk');
 });
 
-test('[DEMO-1] an older cart that arrives as a sibling takes nothing back', async () => {
+test('an older cart that arrives as a sibling takes nothing back', async () => {
   const { ann, there, expectEverywhere } = await shops();
   const older = ann.cart;
   ann.remove('honey');
@@ -102,7 +102,7 @@ test('[DEMO-1] an older cart that arrives as a sibling takes nothing back', asyn
   await expectEverywhere('');
 });
 
-test('[DEMO-1] [DEMO-2] siblings stay while no shop is in view, and the version that is kept holds', async () => {
+test('siblings stay while no shop is in view, and the version that is kept holds', async () => {
   const { opened, here, ann, ben, stored, expectEverywhere } = await shops();
   isolate(opened, opened[0] ?? nobody());
   ann.add('eggs');
@@ -122,7 +122,7 @@ test('[DEMO-1] [DEMO-2] siblings stay while no shop is in view, and the version 
   await expectEverywhere('1 eggs, 1 honey, 1 milk');
 });
 
-test('[DEMO-2] a shop that comes into view writes the merge of siblings', async () => {
+test('a shop that comes into view writes the merge of siblings', async () => {
   const { there, ann, ben, stored } = await shops();
   for (const shop of [ann, ben]) shop.isInView = false;
   await within(there.put(key, add(emptyMap(), 'eggs', 1, 'c.1#1')));
@@ -135,7 +135,7 @@ test('[DEMO-2] a shop that comes into view writes the merge of siblings', async 
 
 const honey = add(emptyMap(), 'honey', 1, 'a.1#1');
 
-test('[DEMO-1] an unsaved removal takes only what the user has seen, also if a read lacks it', () => {
+test('an unsaved removal takes only what the user has seen, also if a read lacks it', () => {
   const shown = new ShownCart();
   shown.read([honey], false);
   shown.click((cart) => remove(cart, 'honey'));
@@ -144,7 +144,7 @@ test('[DEMO-1] an unsaved removal takes only what the user has seen, also if a r
   expect(textOf(shown.cart)).toBe('2 honey');
 });
 
-test('[DEMO-1] a saved click shows until the watch has caught up with it', () => {
+test('a saved click shows until the watch has caught up with it', () => {
   const shown = new ShownCart();
   shown.click((cart) => add(cart, 'milk', 1, 'b.1#1'));
   shown.toWrite([]).saved();

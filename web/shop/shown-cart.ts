@@ -1,5 +1,5 @@
 /**
- * The cart that a tab shows: the store's versions, merged, plus this tab's clicks that they lack ([DEMO-1]). Invariant: no earlier cart is
+ * The cart that a tab shows: the store's versions, merged, plus this tab's clicks that they lack. Invariant: no earlier cart is
  * remembered, so a restore, a delete or a chosen version holds.
  */
 import { type AddWinsMap, addWinsMap } from '../../src/index.ts';

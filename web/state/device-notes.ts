@@ -1,4 +1,4 @@
-/** The inspector's notes on a room's devices. They outlast the tab, until the room is erased ([ID-9]). */
+/** The inspector's notes on a room's devices. They outlast the tab, until the room is erased. */
 import { recall } from '../../src/browser/identity/web-storage.ts';
 import type { Store } from '../../src/index.ts';
 import { forElementsOf, selfOf } from '../../src/store/internals.ts';

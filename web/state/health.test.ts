@@ -184,7 +184,7 @@ test('[STO-2] if the disk refuses, the state is amber while another node stores 
   }
 });
 
-test('[STO-5] [STO-6] a disk that is nearly full, or may be cleared, or was, is a warning: this tab still stores', () => {
+test('[STO-6] a disk that is nearly full, or may be cleared, or was, is a warning: this tab still stores', () => {
   for (const code of ['storage-nearfull', 'storage-evictable', 'storage-cleared'] as const) {
     expect(healthOf(['up'], { alarms: [{ code, message: 'what it says' }] })).toMatchObject({
       level: 'degraded',

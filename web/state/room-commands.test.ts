@@ -5,7 +5,7 @@ import { ring, within } from '../../src/store/store.fixture.ts';
 import { type Command, RoomCommands } from './room-commands.ts';
 import { peopleKey, watchStoredNames } from './stored-names.ts';
 
-test('[SYNC-16] neither a command nor the removal of a name makes the page ask before it closes', async () => {
+test('neither a command nor the removal of a name makes the page ask before it closes', async () => {
   const store: Store<unknown> = (await ring(1)).a;
   const { saving } = attachmentsOf(store).unsynced();
   const wouldAsk = vi.fn();

@@ -1,6 +1,6 @@
 /**
  * A restore leaves alone the items, files and documents that were added since the backup, since they may be another member's new work. This file
- * lists them for the preview (`listAdded`, [BACK-21]), and removes those that the user picks (`remove`, [BACK-22]).
+ * lists them for the preview (`listAdded`), and removes those that the user picks (`remove`).
  *
  * The invariant: a thing is removed only if it is still as the preview has shown it, which its checksum proves.
  */

@@ -1,9 +1,9 @@
 /**
  * A Yjs document is stored under several keys, and restoring only some of them could show a text that never existed. So this file collects the
- * backup's lines by document, checks that none is missing, and restores each document as a whole ([BACK-4]).
+ * backup's lines by document, checks that none is missing, and restores each document as a whole.
  *
  * Undoing later edits needs `tabring/yjs`. A program without it can only copy the stored updates, and does so only if the room has no later
- * update of the document ([BACK-5]).
+ * update of the document.
  */
 import type { Store } from '../../api/api.ts';
 import {

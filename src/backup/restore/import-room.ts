@@ -1,8 +1,8 @@
 /**
  * `importRoom` writes the lines of an exported file into a room, and reports on each line. By default, it merges a line like the state of another
- * replica, so newer versions in the room stay ([FILE-2]). With `restore`, the file's values replace them ([FILE-5], restored-lines.ts).
+ * replica, so newer versions in the room stay ([FILE-2]). With `restore`, the file's values replace them (restored-lines.ts).
  *
- * The invariant: each imported line has one outcome, which says what the line has done to its key ([FILE-6]).
+ * The invariant: each imported line has one outcome, which says what the line has done to its key.
  */
 
 import type { Receipt, Store } from '../../api/api.ts';
@@ -77,7 +77,7 @@ export function importRoom<T>(store: Store<T>, file: FileSource, options: Import
   return awaitable('importRoom', importCounted(store, file, options));
 }
 
-/** The import counts as unsaved while it runs ([SYNC-15]). */
+/** The import counts as unsaved while it runs. */
 async function* importCounted<T>(
   store: Store<T>,
   file: FileSource,

@@ -1,5 +1,5 @@
 /**
- * Restores the items of collections, and plain keys ([BACK-2]). Items merge by field, so the backup's bytes would lose against later edits. A
+ * Restores the items of collections, and plain keys. Items merge by field, so the backup's bytes would lose against later edits. A
  * changed item is therefore restored by a new edit, and only a missing item or a plain key gets the old bytes.
  *
  * The invariant: an item either gets all fields of the backup and no others, or stays unchanged.
@@ -73,7 +73,7 @@ export async function restoreItem(run: Run, { key, values: saved }: KeyLine): Pr
     const put = (values: Values) => Promise.all(values.map((each) => store.bytes.put(key, each, { context, signal })));
     const texts = textsOf(saved);
     if (key.startsWith(roomKeys) || isDeleted(texts)) {
-      // The room's name ([NAME-2]) and the tombstone of a seeded item are not reported as items, and are written only if the key has no value.
+      // The room's name and the tombstone of a seeded item are not reported as items, and are written only if the key has no value.
       if (present?.length === 0 && !dryRun) await put(saved);
       return undefined;
     }

@@ -1,4 +1,4 @@
-/** Keys mean nothing to users, so the preview of a restore lists items and documents by a short title or excerpt of their content ([BACK-8]). */
+/** Keys mean nothing to users, so the preview of a restore lists items and documents by a short title or excerpt of their content. */
 import type { Fields } from '../../collection/json.ts';
 
 const titleFields = ['title', 'name', 'label', 'subject', 'text'];

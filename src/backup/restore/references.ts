@@ -1,6 +1,6 @@
 /**
  * An item that is restored without its photo or its text would be incomplete. So this file finds the files and documents that belong to each item
- * of a backup or a room, and the files that nothing uses ([BACK-20]).
+ * of a backup or a room, and the files that nothing uses.
  *
  * Applications declare no references, so they are inferred. A file belongs to each item or document whose content has the random end of the
  * file's id. A document belongs to the items whose key matches its name, or else to those that have its name in a field.

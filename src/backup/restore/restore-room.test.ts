@@ -76,47 +76,42 @@ function withoutYjs(): void {
   onTestFinished(() => tools && provideDocumentTools(tools));
 }
 
-test.each([true, false])(
-  '[BACK-1] a wiped room comes back, and stays when all phones return; kept: %s',
-  async (isKept) => {
-    const [hub, options] = [new MemoryHub(), { secret: createSealedSecret() }];
-    const open = async (earlier?: Device) => pageOf(await device(hub, earlier?.disk, options));
-    if (isKept) await keeperOn(hub, undefined, options);
-    const [ada, ben, cleo] = [await open(), await open(), await open()];
-    const file = await within(ada.files.put(photo(1.1)));
-    await within(ada.cards.set('tea', { title: 'tea' }));
-    await ada.write('Buy tea.');
-    await pass(5000);
-    const backup = await backupOf(ada);
-    await close(cleo);
-    await within(
-      Promise.all([ben.cards.delete('tea'), ben.cards.set('rum', { title: 'rum' }), ben.files.delete(file)]),
-    );
-    await ben.write('');
-    await pass(10_000);
-    await close(ben);
+test.each([true, false])('a wiped room comes back, and stays when all phones return; kept: %s', async (isKept) => {
+  const [hub, options] = [new MemoryHub(), { secret: createSealedSecret() }];
+  const open = async (earlier?: Device) => pageOf(await device(hub, earlier?.disk, options));
+  if (isKept) await keeperOn(hub, undefined, options);
+  const [ada, ben, cleo] = [await open(), await open(), await open()];
+  const file = await within(ada.files.put(photo(1.1)));
+  await within(ada.cards.set('tea', { title: 'tea' }));
+  await ada.write('Buy tea.');
+  await pass(5000);
+  const backup = await backupOf(ada);
+  await close(cleo);
+  await within(Promise.all([ben.cards.delete('tea'), ben.cards.set('rum', { title: 'rum' }), ben.files.delete(file)]));
+  await ben.write('');
+  await pass(10_000);
+  await close(ben);
 
-    const wiped = await backupOf(ada);
-    const one = { missing: 1, changed: 0, present: 0 };
-    const preview = await restore(ada, backup, { dryRun: true });
-    expect(preview).toMatchObject({ items: one, files: one, documents: one, problems: [], wasCurrent: isKept });
-    expect(await backupOf(ada)).toEqual(wiped);
-    const progress: number[] = [];
-    expect(await restore(ada, backup, { onProgress: (keys) => progress.push(keys) })).toEqual(preview);
-    expect([progress[0], progress.at(-1)]).toEqual([1, preview.keys]);
+  const wiped = await backupOf(ada);
+  const one = { missing: 1, changed: 0, present: 0 };
+  const preview = await restore(ada, backup, { dryRun: true });
+  expect(preview).toMatchObject({ items: one, files: one, documents: one, problems: [], wasCurrent: isKept });
+  expect(await backupOf(ada)).toEqual(wiped);
+  const progress: number[] = [];
+  expect(await restore(ada, backup, { onProgress: (keys) => progress.push(keys) })).toEqual(preview);
+  expect([progress[0], progress.at(-1)]).toEqual([1, preview.keys]);
 
-    const phones = [ada, await open(ben), await open(cleo)];
-    await pass(20_000);
-    const there = { missing: 0, changed: 0, present: 1 };
-    for (const phone of phones) {
-      expect(await digestAt(phone, file)).toBe(await digestOf(photo(1.1)));
-      expect(await restore(phone, backup)).toMatchObject({ items: there, files: there, documents: there });
-      expect(phone.shown()).toEqual([{ tea: { title: 'tea' }, rum: { title: 'rum' } }, 'Buy tea.']);
-    }
-    await within(ada.files.delete(file));
-    await until(() => phones.every(({ disk }) => chunksOn(disk).length === 0));
-  },
-);
+  const phones = [ada, await open(ben), await open(cleo)];
+  await pass(20_000);
+  const there = { missing: 0, changed: 0, present: 1 };
+  for (const phone of phones) {
+    expect(await digestAt(phone, file)).toBe(await digestOf(photo(1.1)));
+    expect(await restore(phone, backup)).toMatchObject({ items: there, files: there, documents: there });
+    expect(phone.shown()).toEqual([{ tea: { title: 'tea' }, rum: { title: 'rum' } }, 'Buy tea.']);
+  }
+  await within(ada.files.delete(file));
+  await until(() => phones.every(({ disk }) => chunksOn(disk).length === 0));
+});
 
 const ways = {
   restoreRoom: restore,
@@ -124,7 +119,7 @@ const ways = {
 };
 
 test.each(Object.entries(ways))(
-  '[BACK-2] [FILE-5] %s sets an item back for good, beside the edits of an absent phone',
+  '%s sets an item back for good, beside the edits of an absent phone',
   async (_, way) => {
     const { hub, a, b } = await room(2);
     const ada = await pageOf(a);
@@ -153,7 +148,7 @@ test.each(Object.entries(ways))(
   },
 );
 
-test('[BACK-2] plain keys and seeded items come back, and a deleted line deletes nothing', async () => {
+test('plain keys and seeded items come back, and a deleted line deletes nothing', async () => {
   const ada = await alone();
   const set = (key: string, value: string) => within(ada.store.update(key, () => [value]));
   for (const key of ['changed', 'made again']) await set(key, 'old');
@@ -167,7 +162,7 @@ test('[BACK-2] plain keys and seeded items come back, and a deleted line deletes
   expect(ada.cards.get('tea')).toEqual({ title: 'tea' });
 });
 
-test('[BACK-1] a restore that is cut off before any of its puts is completed by the next one', async () => {
+test('a restore that is cut off before any of its puts is completed by the next one', async () => {
   for (let cut = 0; cut < 4; cut++) {
     const ada = await alone();
     const file = await within(ada.files.put(photo(0.01)));
@@ -214,7 +209,7 @@ test('[BACK-3] a restored file outlasts the second deletion of an absent phone, 
   await until(() => shown?.url !== undefined);
 });
 
-test('[BACK-1] the report names all that does not come back', async () => {
+test('the report names all that does not come back', async () => {
   const [ada, other] = [await alone(), await alone()];
   const file = await within(ada.files.put(photo(1.1)));
   await within(ada.cards.set('tea', { title: 'tea' }));
@@ -238,7 +233,7 @@ test('[BACK-1] the report names all that does not come back', async () => {
   await expect(restore(other, lines, { dryrun: true } as never)).rejects.toThrow('"dryrun"');
 });
 
-test.each(Object.entries(ways))("[BACK-2] %s takes no user's value for a mark of a collection", async (_, way) => {
+test.each(Object.entries(ways))("%s takes no user's value for a mark of a collection", async (_, way) => {
   const ada = await alone();
   const textOf = async (key: string) => new TextDecoder().decode((await within(ada.store.bytes.get(key))).values[0]);
   const [quoting, lookalike] = ['{"quoted":{"$tabring":{"v":1}}}', 'card/about $tabring.minVersion'];
@@ -247,7 +242,7 @@ test.each(Object.entries(ways))("[BACK-2] %s takes no user's value for a mark of
   expect([await textOf('settings'), await textOf(lookalike)]).toEqual([quoting, '{"title":"tea"}']);
 });
 
-test.each(Object.entries(ways))('[BACK-2] %s leaves `minVersion` alone', async (_, way) => {
+test.each(Object.entries(ways))('%s leaves `minVersion` alone', async (_, way) => {
   const ada = await alone();
   await way(ada, ['{"key":"card/$tabring.minVersion","value":["$tabring","minVersion",2]}']);
   expect(await all(ada.store.keys())).toEqual([]);
@@ -321,7 +316,7 @@ test('[BACK-10] open editors offer an offline correction of a restored word, and
   expect([`${ada.text}`, `${(await pageOf(a)).text}`]).toEqual(['Give 34 mg.', 'Give 34 mg.']);
 });
 
-test('[BACK-8] the preview names each thing, and a chosen card brings its photo and nothing else', async () => {
+test('the preview names each thing, and a chosen card brings its photo and nothing else', async () => {
   const ada = await alone();
   const [tea, rum] = await within(Promise.all([ada.files.put(photo(0.01)), ada.files.put(photo(0.02))]));
   const cards = { 1: { title: 'tea', photo: tea }, 2: { title: 'rum', photo: rum }, 3: { title: 'oil' } };
@@ -423,7 +418,7 @@ for (const [way, refusedOf] of Object.entries(refusals)) {
     expect(`${ada.text}`).toBe('Take 2 mg.');
   });
 
-  test.each(['size', 'time'])(`[BLOB-8] ${way} reports a file whose %s was saved as text`, async (field) => {
+  test.each(['size', 'time'])(`${way} reports a file whose %s was saved as text`, async (field) => {
     const ada = await alone();
     const file = await within(ada.files.put(photo(0.01)));
     const backup = await backupOf(ada);
@@ -460,7 +455,7 @@ async function wipedNote() {
   return { ada, backup, imported: async () => (await all(importRoom(ada.store, backup, { restore: true }))).at(-1) };
 }
 
-test('[FILE-5] an import with `restore` brings a wiped note back', async () => {
+test('an import with `restore` brings a wiped note back', async () => {
   const { ada, imported } = await wipedNote();
   expect(await imported()).toMatchObject({
     key: 'yjs/my%2Fnote/',
@@ -470,7 +465,7 @@ test('[FILE-5] an import with `restore` brings a wiped note back', async () => {
   await until(() => `${ada.text}` === 'Buy tea.');
 });
 
-test('[BACK-5] without Yjs, a wiped note is reported, and still comes back in a new room', async () => {
+test('without Yjs, a wiped note is reported, and still comes back in a new room', async () => {
   const { ada, backup, imported } = await wipedNote();
   withoutYjs();
   expect((await restore(ada, backup)).problems).toMatchObject([{ name: 'my/note', reason: 'needs-yjs' }]);
@@ -481,7 +476,7 @@ test('[BACK-5] without Yjs, a wiped note is reported, and still comes back in a 
   expect(`${other.text}`).toBe('Buy tea.');
 });
 
-test('[BLOB-8] an export names a file whose restore has not brought the chunks yet', async () => {
+test('an export names a file whose restore has not brought the chunks yet', async () => {
   const page = await alone();
   const file = await within(page.files.put(photo()));
   const backup = await backupOf(page);
@@ -531,7 +526,7 @@ test('[BACK-10] an offline edit in a removed block survives a new provider on th
   for (const page of [ada, ben, await pageOf(a)]) expect(blocksOf(page).toJSON()).toEqual(['Give 2 mg!']);
 });
 
-test('[BACK-2] a restore takes back a new order of the members of an object', async () => {
+test('a restore takes back a new order of the members of an object', async () => {
   const page = await alone();
   const boards = await within(openCollection<{ columns: Record<string, number> }>(page.store, 'board/'));
   await within(boards.set('one', { columns: { open: 1, done: 2 } }));

@@ -1,5 +1,5 @@
 /**
- * `restoreRoom` brings back the content of a backup ([BACK-1]). Merging the old versions into the room would not do that, because later edits and
+ * `restoreRoom` brings back the content of a backup. Merging the old versions into the room would not do that, because later edits and
  * deletions supersede them. So it compares each item, file and document with the room, and makes new writes (docs/design/restores.md).
  *
  * The invariants: each of them either stays unchanged or ends up as in the backup, and the report counts it or names it as a problem. A restore

@@ -1,5 +1,5 @@
 /**
- * `importRoom` with `restore` must follow the same rules as `restoreRoom`, but report an outcome for each line ([FILE-5]). This file applies the
+ * `importRoom` with `restore` must follow the same rules as `restoreRoom`, but report an outcome for each line. This file applies the
  * rules of items.ts, file-writes.ts and documents.ts to single lines. It holds back the lines of Yjs documents until the end, since a document is
  * restored as a whole.
  */

@@ -1,7 +1,7 @@
 /**
  * To list and remove what was added since a backup, added.ts must treat the room's items, files and documents alike. This file reads each as a
  * `RoomThing`: its entry for the preview, its content, and a function that removes it. That function deletes an item or a file as their own APIs
- * would, and restores a document to empty ([BACK-22]).
+ * would, and restores a document to empty.
  */
 import { isCommandKey } from '../../api/command-keys.ts';
 import { ItemWriter } from '../../collection/editing/item-writer.ts';

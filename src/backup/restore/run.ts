@@ -1,6 +1,6 @@
 /**
  * Items, files and documents (together: *things*) must all obey the options `dryRun`, `keepChanges` and `only` in the same way, and appear in the
- * report ([BACK-8]). So each kind only compares its backup with the room, and `restoreThing` decides whether to write. `Run` is the state that
+ * report. So each kind only compares its backup with the room, and `restoreThing` decides whether to write. `Run` is the state that
  * all parts of one call of `restoreRoom` share.
  */
 import type { Store } from '../../api/api.ts';

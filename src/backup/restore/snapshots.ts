@@ -1,5 +1,5 @@
 /**
- * Lets users restore a room without an exported file, from a snapshot that its keeper has taken ([DAY-4]). `listDays` lists the snapshots.
+ * Lets users restore a room without an exported file, from a snapshot that its keeper has taken. `listDays` lists the snapshots.
  * `fetchDay` downloads and decrypts one, and turns it into the lines of a backup for `restoreRoom`. The chunks of files are fetched later, on
  * demand.
  *

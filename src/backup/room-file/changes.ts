@@ -72,7 +72,7 @@ export function writersOf(line: KeyLine): Actor[] {
   return [...new Set([...line.history.live, ...edits].map(({ dot: [writer] }) => writer))];
 }
 
-/** The values of the line replace all that the room and the line have seen ([FILE-5]). */
+/** The values of the line replace all that the room and the line have seen. */
 export function replaceKey(line: Omit<KeyLine, 'isUntouched'>, present: Present): Change {
   if (haveSameValues(line, present) && present.context.seen.length > 0) return unchanged(line, present);
   // A node that is away may remember any name that could be derived, so the name is random.

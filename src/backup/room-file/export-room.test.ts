@@ -161,7 +161,7 @@ describe('a room’s file', () => {
     'as an array over several lines': (file) => JSON.stringify(records(file), null, '\t').replaceAll('\n', '\r\n'),
   };
 
-  test.each(Object.entries(saved))('[FILE-4] is read as people save it: %s', async (_, save) => {
+  test.each(Object.entries(saved))('is read as people save it: %s', async (_, save) => {
     const file = await fileOf(shop());
     const given = save(file);
     const bytes = typeof given === 'string' ? utf8Of(given) : given;
@@ -174,22 +174,19 @@ describe('a room’s file', () => {
     }
   });
 
-  test.each([false, true])(
-    '[FILE-4] is refused in UTF-16 without a byte order mark (big-endian: %s)',
-    async (isBig) => {
-      const problems = await take(new Room(), [utf16(await fileOf(shop()), isBig)]);
-      expect(problems).toEqual({ 1: expect.stringMatching(/without a byte order mark.*save it as UTF-8/) });
-    },
-  );
+  test.each([false, true])('is refused in UTF-16 without a byte order mark (big-endian: %s)', async (isBig) => {
+    const problems = await take(new Room(), [utf16(await fileOf(shop()), isBig)]);
+    expect(problems).toEqual({ 1: expect.stringMatching(/without a byte order mark.*save it as UTF-8/) });
+  });
 
-  test('[FILE-4] has only those lines refused whose bytes are no UTF-8', async () => {
+  test('has only those lines refused whose bytes are no UTF-8', async () => {
     const copy = new Room();
     const file = Buffer.from('{"key":"a","value":"Käse"}\n{"key":"b","value":"tea"}', 'latin1');
     expect(await take(copy, [file])).toEqual({ 1: expect.stringContaining('bytes that are no UTF-8') });
     expect([copy.values('a'), copy.values('b')]).toEqual([[], ['"tea"']]);
   });
 
-  test('[FILE-3] names damaged lines by their numbers, and takes all others', async () => {
+  test('names damaged lines by their numbers, and takes all others', async () => {
     const file = await fileOf(shop());
     const copy = new Room();
     const lines = file.trimEnd().split('\n');

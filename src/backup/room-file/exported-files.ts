@@ -1,4 +1,4 @@
-/** Finds the files whose chunks an export lacks ([BLOB-8]). Chunks have no owners, so the coverage of the ring says nothing about them. */
+/** Finds the files whose chunks an export lacks. Chunks have no owners, so the coverage of the ring says nothing about them. */
 import { chunkKey, fileOf, isChunk } from '../../core/file-keys.ts';
 import { standingRecord } from './imported-files.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Finds an item that a program has flattened ([FILE-14]). PowerShell's ConvertTo-Json, for one, turns whatever lies deeper than two levels
+ * Finds an item that a program has flattened. PowerShell's ConvertTo-Json, for one, turns whatever lies deeper than two levels
  * into text. The item's nested fields are then lost too, and the line would be imported as an edit.
  */
 import { isRecord, type KeyLine } from './record.ts';

@@ -1,5 +1,5 @@
 /**
- * Tells a line that a person has edited from one that a program has garbled ([FILE-4]). Windows PowerShell reads UTF-8 in an old code page,
+ * Tells a line that a person has edited from one that a program has garbled. Windows PowerShell reads UTF-8 in an old code page,
  * so that "ö" becomes "Ã¶" or "?". The result is valid text, and would be imported as an edit. But the history of each line with such characters
  * ends in a check mark, which no code page has and no edit touches.
  */

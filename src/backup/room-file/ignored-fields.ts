@@ -1,4 +1,4 @@
-/** The fields of a line that an import leaves out ([FILE-11]). In the files of other databases, they may have the data itself. */
+/** The fields of a line that an import leaves out. In the files of other databases, they may have the data itself. */
 import { isRecord, textOf } from './record.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,4 +1,4 @@
-/** Finds the files of `tabring/files` that an import leaves unreadable ([BLOB-8]). It keeps only the hashes of their chunks. */
+/** Finds the files of `tabring/files` that an import leaves unreadable. It keeps only the hashes of their chunks. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { allRecords, chunkKey, fileOf, isChunk } from '../../core/file-keys.ts';

@@ -1,4 +1,4 @@
-/** Names a file that is not the export of a room ([FILE-3]), by its first line. */
+/** Names a file that is not the export of a room, by its first line. */
 
 /** The file has no line of a room. The message says what it looks like. Nothing was imported. */
 export class OtherFileError extends SyntaxError {

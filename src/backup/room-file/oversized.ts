@@ -1,4 +1,4 @@
-/** Finds a record that is far above a limit of the store, before anything copies, hashes or searches all of it ([API-40]). */
+/** Finds a record that is far above a limit of the store, before anything copies, hashes or searches all of it. */
 import { encodedWithin, json } from '../../api/codec.ts';
 import { limits } from '../../core/limits.ts';
 import { checkKey, valueBounds } from '../../store/validation.ts';

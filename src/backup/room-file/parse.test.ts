@@ -16,7 +16,7 @@ async function contentsOf(file: string): Promise<unknown[]> {
   return found;
 }
 
-test('[FILE-4] an array is read with any white space between its tokens', async () => {
+test('an array is read with any white space between its tokens', async () => {
   const value = fc.oneof(fc.jsonValue({ maxDepth: 3 }), fc.constantFrom('"}],{\\', [{ key: 'inner', value: 1 }]));
   const spaces = fc.iterator(fc.constantFrom('', '', ' ', '\n', '\r\n\t', '\n\n  '), {
     minLength: Number.POSITIVE_INFINITY,
@@ -40,12 +40,12 @@ const layouts: [name: string, file: string, lineOfB: number][] = [
   ['shared lines', '[{\n  "key":"a","value":1\n}, {\n  "key":"b","value":B\n}, {\n  "key":"c","value":1\n}]', 3],
 ];
 
-test.for(layouts)('[FILE-3] a damaged record in an array with %s stops no other', async ([, file, line]) => {
+test.for(layouts)('a damaged record in an array with %s stops no other', async ([, file, line]) => {
   for (const damage of ['"cut', '[1', '{"x":1', '1]', 'tea', '', '1},"more":2', '[{"key":"inner","value":1}'])
     expect(await read(file.replace('B', damage)), damage).toEqual(['a', line, 'c']);
 });
 
-test('[FILE-3] a line that is cut anywhere takes no later line with it', async () => {
+test('a line that is cut anywhere takes no later line with it', async () => {
   const whole = '{"key":"a","value":[{"key":"inner","value":[1]},2]}';
   for (const end of ['\n', ',\n', '\n  '])
     for (let length = 1; length < whole.length; length++) {
@@ -54,7 +54,7 @@ test('[FILE-3] a line that is cut anywhere takes no later line with it', async (
     }
 });
 
-test('[FILE-3] an element that is no record stops no other', async () => {
+test('an element that is no record stops no other', async () => {
   expect(await read('[{"key":"a","value":1},null,"b",{"key":"c","value":1}]')).toEqual(['a', 1, 1, 'c']);
 });
 
@@ -65,7 +65,7 @@ test.for([
   ['ZIP', 'PK\x03\x04\x14\0'],
   ['gzip', '\x1f\x8b\x08\0'],
   ['tar', tarHeader],
-])('[FILE-3] a file of %s is to be unpacked, also if some of its lines can be read', async ([, beginning]) => {
+])('a file of %s is to be unpacked, also if some of its lines can be read', async ([, beginning]) => {
   const problem = { message: expect.stringContaining('unpack it') };
   expect((await parseFile(bytesOf(`${beginning}`)).next()).value).toMatchObject({
     problem: { ...problem, name: 'OtherFileError', kind: 'archive' },
@@ -81,12 +81,12 @@ test.for([
   ['{"key":"a","siblings":[{"text":"tea","by":"Ann"},{"base64":"AP8="}]}', ['by']],
   ['{"key":"a","value":1,"history":"x","room":{"id":"x"},"parts":2,"keys":1,"last":true}', undefined],
   ['{"key":"a","deleted":true,"incomplete":true}', undefined],
-] as const)('[FILE-11] the line %s has the ignored fields %j', async ([line, ignored]) => {
+] as const)('the line %s has the ignored fields %j', async ([line, ignored]) => {
   const { value } = await parseFile(line).next();
   expect([value.content.key, value.ignored]).toEqual(['a', ignored]);
 });
 
-test('[FILE-11] each ignored field is named once, and at most twenty are', () => {
+test('each ignored field is named once, and at most twenty are', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const warnOfIgnored = warningOfIgnored();
   for (let line = 1; line < 100; line++) warnOfIgnored({ line, ignored: ['doc', `of ${line}`] });

@@ -1,6 +1,6 @@
 /**
  * The records of a file that people may have edited or made by hand: one a line, as an array, or printed over several lines. The
- * invariant: a damaged record is reported with the number of its line, and stops nothing else ([FILE-3]).
+ * invariant: a damaged record is reported with the number of its line, and stops nothing else.
  */
 import { checkNotFlattened } from './flattened.ts';
 import { checkCharacters } from './garbled.ts';

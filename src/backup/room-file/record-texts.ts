@@ -1,6 +1,6 @@
 /**
- * Cuts a file into the texts of its records. A whole record ends at its closing brace, whatever its layout ([FILE-4]). The braces of a
- * damaged record say nothing, so it ends where its indentation does ([FILE-3]).
+ * Cuts a file into the texts of its records. A whole record ends at its closing brace, whatever its layout. The braces of a
+ * damaged record say nothing, so it ends where its indentation does.
  */
 import { jsonString } from './json.ts';
 import { type FileSource, lineMax, linesOf } from './lines.ts';

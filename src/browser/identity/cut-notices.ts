@@ -1,5 +1,5 @@
 /**
- * `faults.cut` is called at one end only, but the other end must not read this tab's database either ([CUT-1]). Each notice is the name
+ * `faults.cut` is called at one end only, but the other end must not read this tab's database either. Each notice is the name
  * of a Web Lock: other tabs can read it while this one is frozen, and it ends with this tab, as the cut does.
  */
 import type { NodeId } from '../../core/ids.ts';

@@ -1,5 +1,5 @@
 /**
- * Finds the server after which a room's databases are named, if `signaling` is a function ([SIG-43]). The invariant: a function finds the
+ * Finds the server after which a room's databases are named, if `signaling` is a function. The invariant: a function finds the
  * same data as the address that it returns, also while it fails for want of a network.
  */
 import type { StoreOptions } from '../../api/api.ts';

@@ -352,7 +352,7 @@ describe('a browser that does not answer', () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  test('[API-4] about locks: a named error within 60 s, and no node', async () => {
+  test('about locks: a named error within 60 s, and no node', async () => {
     const { edges } = openTab();
     const stuck = { request: never, query: () => locks.query() };
     const claim = claimNode(namespaceNamed('room'), { ...edges, locks: stuck }).then(String, String);
@@ -361,7 +361,7 @@ describe('a browser that does not answer', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  test('[API-4] until later: a lock that is granted then is released', async () => {
+  test('until later: a lock that is granted then is released', async () => {
     const { edges } = openTab();
     let grant = (): void => undefined;
     let granted: unknown;
@@ -381,7 +381,7 @@ describe('a browser that does not answer', () => {
     expect(granted).toBeUndefined();
   });
 
-  test('[API-4] about databases: their list does not count as empty', async () => {
+  test('about databases: their list does not count as empty', async () => {
     const claim = claimNode(namespaceNamed('room'), { ...openTab().edges, databaseNames: never }).then(String, String);
     await vi.advanceTimersByTimeAsync(60_000);
     expect(await claim).toMatch(/^StorageError: .*IndexedDB/);

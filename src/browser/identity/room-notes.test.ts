@@ -3,7 +3,7 @@ import { forgetRoom } from './room-notes.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-test('[ID-9] a logout removes what the inspector has noted of the room, and of no other room', () => {
+test('a logout removes what the inspector has noted of the room, and of no other room', () => {
   const kept = {
     'tabring:shed/': 'bbbbbbbbbbbb',
     'tabring-inspector/introductions/bbbbbbbbbbbb': 'Ben',

@@ -1,4 +1,4 @@
-/** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
+/** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets. */
 import { replaceAddress } from '../../room/invitations/address.ts';
 import type { RoomOfLink } from '../../room/invitations/invitation-url.ts';
 import { isDangling, roomsInKeyrings, tabFolder } from '../../room/invitations/keyring.ts';

@@ -1,4 +1,4 @@
-/** The rooms of this browser profile, by the names of their databases and the records of their namespaces ([ID-10]). */
+/** The rooms of this browser profile, by the names of their databases and the records of their namespaces. */
 import type { StoreOptions } from '../../api/api.ts';
 import type { StoredRoom } from '../../api/stored-room.ts';
 import { isSameSecret, isServerless, namespaceOf } from '../../network/namespace.ts';

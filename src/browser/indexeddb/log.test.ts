@@ -699,7 +699,7 @@ test('[STO-43] an unsynced row that is damaged in its sidecar too counts as unsy
   expect((await unsyncedIn(name)).damaged).toEqual(['own/tea']);
 });
 
-test('[SYNC-18] a lost unsynced write counts in each opening until it is dismissed, and holds up an erasure even then', async () => {
+test('a lost unsynced write counts in each opening until it is dismissed, and holds up an erasure even then', async () => {
   await damageLater('own/tea', ['entries', 'spares'], inLastValue);
   for (const isLost of [true, true, false]) {
     await reopen();

@@ -154,7 +154,7 @@ test('[STO-7] [COPY-1] an import shows no deleted item while the deleted keys ar
   await store.close();
 });
 
-test('[STO-7] [SYNC-10] a list of 200 items shows before its node has loaded it, with its unsynced ids', async () => {
+test('[STO-7] a list of 200 items shows before its node has loaded it, with its unsynced ids', async () => {
   const earlier = await openOn(storageOfTest('short'));
   const written = await openCollection(earlier, 'todo/');
   await Promise.all(Array.from({ length: 200 }, (_, at) => written.set(`${at}`, {})));

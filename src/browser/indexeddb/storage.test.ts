@@ -204,7 +204,7 @@ test('[STO-2] a connection that was closed without an event is noticed at the ne
 test.each([
   ['lost its store id', (meta: IDBObjectStore) => meta.delete('storeId')],
   ['a store id after which nobody can be named', (meta: IDBObjectStore) => meta.put('my store', 'storeId')],
-])('[VER-1] [API-1] a database that has %s gets a new one, and its first epoch', async (_, damage) => {
+])('[VER-1] a database that has %s gets a new one, and its first epoch', async (_, damage) => {
   const name = `test ${++names}`;
   const storage = storageOfTest(name);
   const { storeId } = await storage.open(() => undefined);
@@ -245,7 +245,7 @@ async function epochOf(name: string): Promise<number> {
   return epoch;
 }
 
-test('[API-4] an upgrade that another connection holds up fails after 5 s, with a named cause', async () => {
+test('an upgrade that another connection holds up fails after 5 s, with a named cause', async () => {
   const { name, letGo } = await heldOpen();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   let outcome: string | undefined;
@@ -265,7 +265,7 @@ test('[API-4] an upgrade that another connection holds up fails after 5 s, with 
   await deleteDB(name, { blocked: () => expect.unreachable('a connection was left open') });
 });
 
-test('[API-3] an opening that is closed before the database answers ends at once, and leaves nothing open', async () => {
+test('an opening that is closed before the database answers ends at once, and leaves nothing open', async () => {
   const { name, letGo } = await heldOpen();
   const storage = storageOfTest(name);
   const opening = storage.open(() => undefined);
@@ -277,7 +277,7 @@ test('[API-3] an opening that is closed before the database answers ends at once
   await deleteDB(name, { blocked: () => expect.unreachable('a connection was left open') });
 });
 
-test('[API-3] opening and closing at any time leaves at most one connection', async () => {
+test('opening and closing at any time leaves at most one connection', async () => {
   const name = `test ${++names}`;
   const storage = storageOfTest(name);
   const openings = [storage.open(() => undefined), storage.open(() => undefined)].map((opening) =>

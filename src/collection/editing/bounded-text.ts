@@ -1,4 +1,4 @@
-/** Bounds the metadata of an item ([COLL-9]), and fits the item into a value ([COLL-13]). */
+/** Bounds the metadata of an item ([COLL-9]), and fits the item into a value. */
 import { utf8Of } from '../../core/basics/utf8.ts';
 import { limits as storeLimits } from '../../core/limits.ts';
 import { fieldIn, losersOf, shownIn, withoutRemoved, writesOf } from '../item/field.ts';

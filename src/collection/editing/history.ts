@@ -1,4 +1,4 @@
-/** The steps that undo and redo can take back ([COLL-16]). The invariant: a stack has no empty step, and no edit that has failed. */
+/** The steps that undo and redo can take back. The invariant: a stack has no empty step, and no edit that has failed. */
 import { changedFields } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import type { Change } from './model.ts';

@@ -1,4 +1,4 @@
-/** The limits of one item ([COLL-13]). The invariant: an edit that makes an item no larger is taken, however large the item is. */
+/** The limits of one item. The invariant: an edit that makes an item no larger is taken, however large the item is. */
 import type { JsonBounds } from '../../api/codec.ts';
 import { ValueTooLargeError } from '../../api/errors.ts';
 import { borrowedUtf8Of } from '../../core/basics/utf8.ts';

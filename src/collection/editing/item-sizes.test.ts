@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { collectionLimits as limits } from '../limits.ts';
 import { ItemSizes } from './item-sizes.ts';
 
-test('[COLL-13] an edit measures other items only if the limit may be near', () => {
+test('an edit measures other items only if the limit may be near', () => {
   const items = new Map([['old', { n: 1e20 }]]);
   const reads = vi.spyOn(items, 'get');
   const sizes = new ItemSizes(items);

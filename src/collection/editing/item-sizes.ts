@@ -1,4 +1,4 @@
-/** The bytes of a collection's items as JSON ([COLL-13]). Items are measured only once the limit may be near, so most lists never are. */
+/** The bytes of a collection's items as JSON. Items are measured only once the limit may be near, so most lists never are. */
 import type { Fields } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { bytesOf } from './item-limits.ts';

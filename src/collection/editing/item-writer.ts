@@ -172,7 +172,7 @@ export class ItemWriter {
     );
   }
 
-  /** An undo sees no write that has come since the edit that it takes back ([COLL-16]). */
+  /** An undo sees no write that has come since the edit that it takes back. */
   #sightOfEntries(edit: Edit, siblings: readonly string[]): Author['saw'] {
     const saw = isCurrent(edit, siblings) ? () => true : this.sightOf(edit.saw ?? []);
     const sawBefore = edit.undoes ? this.sightOf(edit.undoes) : saw;

@@ -35,7 +35,7 @@ const withDefaults = z.object({
   look: z.object({ angle: random }),
 });
 
-test('[COLL-32] a set that differs only by defaults changes nothing', () => {
+test('a set that differs only by defaults changes nothing', () => {
   const page = new Page(4, withDefaults).hear(tabsWith({ title: 'tea', look: {} })[0]);
   const { shown = {}, item = {} } = page;
   for (const fields of [shown, item]) {
@@ -44,7 +44,7 @@ test('[COLL-32] a set that differs only by defaults changes nothing', () => {
   }
 });
 
-test('[COLL-19] the defaults that a set stores lose against a concurrent edit', () => {
+test('the defaults that a set stores lose against a concurrent edit', () => {
   const [other] = tabsWith({ title: 'tea', look: {} });
   const page = new Page(4, withDefaults).hear(other);
   const { shown } = page;
@@ -56,7 +56,7 @@ test('[COLL-19] the defaults that a set stores lose against a concurrent edit', 
 });
 
 test.each([undefined, z.object({ columns: z.record(z.string(), z.number()) })])(
-  '[COLL-32] a new order of the members of a nested object is no change for a set. A patch stores it, and undo takes that back (%#)',
+  'a new order of the members of a nested object is no change for a set. A patch stores it, and undo takes that back (%#)',
   (schema) => {
     const [other] = tabsWith({ columns: { a: 1, b: 2 } });
     const page = new Page(4, schema).hear(other);
@@ -69,7 +69,7 @@ test.each([undefined, z.object({ columns: z.record(z.string(), z.number()) })])(
   },
 );
 
-test('[COLL-32] the order that a schema gives, and that of the fields, are no change', () => {
+test('the order that a schema gives, and that of the fields, are no change', () => {
   const schema = z.object({ title: z.string(), at: z.object({ x: z.number(), y: z.number() }) });
   const page = new Page(4, schema).hear(tabsWith({ at: { y: 1, x: 2 }, title: 'tea' })[0]);
   const { edit } = page.plan(set(page.shown ?? {}));
@@ -80,14 +80,14 @@ test.each([
   ['bytes', { text: 'x'.repeat(1_010_000) }],
   ['fields', Object.fromEntries(Array.from({ length: 1100 }, (_, at) => [`f${at}`, 0]))],
   ['levels', { deep: JSON.parse('['.repeat(102) + ']'.repeat(102)) }],
-])('[COLL-13] an item above the limit of %s takes edits that make it no larger', (limit, large) => {
+])('an item above the limit of %s takes edits that make it no larger', (limit, large) => {
   const tab = new Tab(1).putText(JSON.stringify({ ...large, done: false, likes: 1, tags: ['a', 'b'], note: 'hot' }));
   tab.edit(patch({ done: true }), increment('likes'), remove('a'), unset('note'));
   expect(tab.item).toEqual({ ...large, done: true, likes: 2, tags: ['b'] });
   if (limit !== 'levels') expect(() => tab.model.preview(id, patch({ more: 1 }))).toThrow('at most');
 });
 
-test('[COLL-13] a loop of `add` and `remove` stops exactly at the limit of bytes', () => {
+test('a loop of `add` and `remove` stops exactly at the limit of bytes', () => {
   const [tab] = tabsWith({ tags: ['é', 'é', 'b'], text: '' });
   const room = 1_000_000 - JSON.stringify({ tags: ['b', 'ü'], text: '' }).length - 1;
   tab.edit(remove('é'), patch({ text: 'x'.repeat(room - 5) }), add('ü'), add('ü'));
@@ -95,7 +95,7 @@ test('[COLL-13] a loop of `add` and `remove` stops exactly at the limit of bytes
   expect(tab.model.preview(id, add('ab'))?.tags).toEqual(['b', 'ü', 'ab']);
 });
 
-test.each([300, 990])('[COLL-13] [COLL-17] an item stays editable after `migrate` renames %i kB', (kB) => {
+test.each([300, 990])('[COLL-17] an item stays editable after `migrate` renames %i kB', (kB) => {
   const migrate = ({ body, ...rest }: Fields) => ({ text: body, ...rest });
   const [old] = tabsWith({ body: 'x'.repeat(kB * 1000), done: false });
   const page = new Page(4, undefined, migrate).hear(old);

@@ -92,7 +92,7 @@ test('[COLL-7] a put with an unknown outcome is sent again, and its increment co
   expect([a.texts.length, a.item?.likes]).toEqual([2, 1]);
 });
 
-test('[COLL-4] a failed edit is taken back, later edits stay, and it merges if it was stored after all', () => {
+test('a failed edit is taken back, later edits stay, and it merges if it was stored after all', () => {
   const [a] = tabsWith(tea);
   const failing = a.begin(patch({ title: 'rum' }), increment('likes'));
   a.queue(increment('likes', 10), 'later');
@@ -103,7 +103,7 @@ test('[COLL-4] a failed edit is taken back, later edits stay, and it merges if i
   expect(a.item).toEqual({ title: 'rum', done: true, likes: 11 });
 });
 
-test('[COLL-4] a set stores all its fields, also those that it has in common with an earlier edit that fails', () => {
+test('a set stores all its fields, also those that it has in common with an earlier edit that fails', () => {
   const [a] = tabsWith({ ...tea, note: 'hot' });
   const failing = a.begin(patch({ title: 'rum', tag: 'new' }), unset('note'));
   const item = { ...tea, title: 'rum', tag: 'new', done: true };
@@ -113,7 +113,7 @@ test('[COLL-4] a set stores all its fields, also those that it has in common wit
   expect(a.edit().item).toEqual(item);
 });
 
-test('[COLL-4] a patch stores its whole array, also the elements that it has in common with an earlier edit that fails', () => {
+test('a patch stores its whole array, also the elements that it has in common with an earlier edit that fails', () => {
   const [a] = tabsWith({ tags: ['old', 'm'] });
   const failing = a.begin(patch({ tags: ['m', 'a'] }));
   const item = { tags: ['m', 'a', 'b'] };
@@ -123,7 +123,7 @@ test('[COLL-4] a patch stores its whole array, also the elements that it has in 
   expect(a.edit().item).toEqual(item);
 });
 
-test('[COLL-3] an edit shows once, in whatever order receipt and watch come', () => {
+test('an edit shows once, in whatever order receipt and watch come', () => {
   const [a] = tabsWith(tea);
   const first = a.begin(increment('likes'));
   const shown = a.item;
@@ -139,14 +139,14 @@ test('[COLL-3] an edit shows once, in whatever order receipt and watch come', ()
   expect(a.item).toBeUndefined();
 });
 
-test('[COLL-3] a put has the queued edits up to the last one that leaves, and the others still show', () => {
+test('a put has the queued edits up to the last one that leaves, and the others still show', () => {
   const [a] = tabsWith(tea);
   for (const title of ['t', 'to', 'toa']) a.queue(patch({ title }), title);
   const tickets = a.model.putsOf(id, ['t', 'to'], a.now).puts.map((put) => a.model.stored(put, a.store(put)));
   expect([tickets, a.item?.title, JSON.parse(a.texts.join()).title]).toEqual([[['t', 'to']], 'toa', 'to']);
 });
 
-test('[COLL-12] two puts of an item may be under way at once', () => {
+test('two puts of an item may be under way at once', () => {
   const [a] = tabsWith(tea);
   const first = a.begin(increment('likes'));
   a.queue(increment('likes'), 'second');
@@ -182,7 +182,7 @@ test('[COLL-8] a patch needs an item, also when its turn comes', () => {
   expect([a.item, a.model.pending]).toEqual([undefined, 0]);
 });
 
-test('[COLL-2] the watch replaces an item of the copy, also by a state without writes', () => {
+test('the watch replaces an item of the copy, also by a state without writes', () => {
   const [a] = tabsWith(tea);
   a.watch(nothing);
   expect([a.item, a.model.storedItems.size, a.send().puts]).toEqual([undefined, 0, []]);
@@ -269,7 +269,7 @@ test.each(['{"v":2,"seen":[]}', '{"v":1,"seen":["?"],"fields":7}', '{"v":1}', '"
 );
 
 test.each(['[]', 'null', '{', `{"a":${'['.repeat(5000)}${']'.repeat(5000)}}`])(
-  '[COLL-11] a value that is no usable object is unreadable until it is replaced (%#)',
+  'a value that is no usable object is unreadable until it is replaced (%#)',
   (text) => {
     const a = new Tab(1).putText(text);
     expect([a.item, [...a.model.unreadable]]).toEqual([undefined, [id]]);
@@ -277,7 +277,7 @@ test.each(['[]', 'null', '{', `{"a":${'['.repeat(5000)}${']'.repeat(5000)}}`])(
   },
 );
 
-test('[COLL-13] an edit above a limit is refused at once', () => {
+test('an edit above a limit is refused at once', () => {
   const [a] = tabsWith(tea);
   const many = Object.fromEntries(Array.from({ length: limits.fields }, (_, at) => [`f${at}`, 0]));
   const deep = JSON.parse(`${'['.repeat(limits.depth)}${']'.repeat(limits.depth)}`);
@@ -292,7 +292,7 @@ test('[COLL-13] an edit above a limit is refused at once', () => {
   expect(() => a.model.edit(id, deletion, '')).toThrow(OverloadedError);
 });
 
-test('[COLL-13] a collection that is full refuses to grow, whoever has filled it, and takes other edits', () => {
+test('a collection that is full refuses to grow, whoever has filled it, and takes other edits', () => {
   const [a] = tabsWith(tea);
   const large = { text: 'x'.repeat(limits.itemBytes - '{"text":""}'.length) };
   const stored = { values: [new TextEncoder().encode(JSON.stringify(large))], dots: [], context: '' };

@@ -6,7 +6,7 @@
  *
  *   shown fields = the stored siblings, merged with the puts under way, with the queued edits applied
  *
- * The invariants: an edit is shown exactly once from `edit` on, unless it fails ([COLL-3]). Only an edit causes a put ([COLL-2]).
+ * The invariants: an edit is shown exactly once from `edit` on, unless it fails. Only an edit causes a put.
  */
 import { OverloadedError, UnknownOutcomeError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
@@ -44,7 +44,7 @@ export interface ItemPut {
   readonly value: Uint8Array | undefined;
   /** Undefined if this tab does not know the item. A write then replaces nothing, and for a delete the store reads the key first ([DEL-4]). */
   readonly context: Context | undefined;
-  /** Set for a delete that leaves together with a later write of its item. Like that write, it succeeds without other nodes ([COLL-34]). */
+  /** Set for a delete that leaves together with a later write of its item. Like that write, it succeeds without other nodes. */
   readonly precedesWrite?: true;
 }
 
@@ -265,7 +265,7 @@ export class CollectionModel<Ticket> {
   }
 
   /**
-   * Takes a set that needs no put of its own ([COLL-32]). Returns undefined for any other edit. If the result has a `context`, the item is
+   * Takes a set that needs no put of its own. Returns undefined for any other edit. If the result has a `context`, the item is
    * stored, and the set has ended. Otherwise the set ends with the put under way.
    */
   skip(
@@ -325,7 +325,7 @@ export class CollectionModel<Ticket> {
 
   /**
    * The puts of the item's queued edits, up to the last of `leaving`. `now`: wall time in ms. A put replaces only versions that the tab has. So
-   * the delete of an item that has not loaded is a request of its own ([COLL-34]).
+   * the delete of an item that has not loaded is a request of its own.
    */
   putsOf(id: string, leaving: readonly Ticket[], now: number): MadePuts<Ticket> {
     const editing = this.#editingOf(id);
@@ -416,7 +416,7 @@ export class CollectionModel<Ticket> {
     };
     // The watch shows no delete that replaces nothing.
     if (isSavedIn(stored ?? nothingStored, flight)) flight.stage = 'saved';
-    // The store reads the key before such a delete, which needs the network. Later puts do not wait for that, and they survive the delete ([DEL-13]).
+    // The store reads the key before such a delete, which needs the network. Later puts do not wait for that, and they survive the delete.
     if (isBlindDelete(put)) flight.stage = 'saved';
     editing.flights = appended(editing.flights, flight);
     if (errors.size > 0) this.#show(id);

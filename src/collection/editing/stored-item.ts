@@ -33,7 +33,7 @@ function textIn(bytes: Uint8Array): string {
   }
 }
 
-/** A value that does not decrypt is the empty text too, so that its key does not count as deleted ([SEAL-5]). */
+/** A value that does not decrypt is the empty text too, so that its key does not count as deleted. */
 export function storedItemOf(key: string, versions: KeyVersions): StoredItem {
   const stored = new WatchedItem(versions);
   return versions.error === undefined ? stored : storedItemIn(key, stateOf(key, stored));

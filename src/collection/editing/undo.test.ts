@@ -18,7 +18,7 @@ const change = fc.oneof(
   fc.nat(3).map(remove),
 );
 
-test('[COLL-16] undo goes back through all states of an item, and redo goes forth through them', async () => {
+test('undo goes back through all states of an item, and redo goes forth through them', async () => {
   const anyEdit = fc.oneof(change, fc.constantFrom(deletion, set({ likes: 3 }), patch({ likes: 7, tags: [2] })));
   const law = fc.property(fc.array(anyEdit), (edits) => {
     const [, tab] = tabsWith(start);
@@ -40,7 +40,7 @@ test('[COLL-16] undo goes back through all states of an item, and redo goes fort
   await fc.assert(law, runs);
 });
 
-test('[COLL-16] undo leaves the edits of another tab alone, whether or not the tabs have heard of each other', async () => {
+test('undo leaves the edits of another tab alone, whether or not the tabs have heard of each other', async () => {
   const law = fc.property(fc.array(change), name, fc.boolean(), fc.boolean(), (edits, field, isLater, isHeard) => {
     const [other, tab] = tabsWith(start);
     tab.now += 1000;
@@ -58,7 +58,7 @@ test('[COLL-16] undo leaves the edits of another tab alone, whether or not the t
   await fc.assert(law, runs);
 });
 
-test('[COLL-16] after an undone delete, concurrent edits merge as if there had been no delete', async () => {
+test('after an undone delete, concurrent edits merge as if there had been no delete', async () => {
   const law = fc.property(fc.array(change), (edits) => {
     const [other, tab] = tabsWith(start);
     tab.edit(deletion).undo();
@@ -68,7 +68,7 @@ test('[COLL-16] after an undone delete, concurrent edits merge as if there had b
   await fc.assert(law, runs);
 });
 
-test('[COLL-16] an undone delete keeps the likes, and a concurrent edit', () => {
+test('an undone delete keeps the likes, and a concurrent edit', () => {
   const [a, b] = tabsWith({ ...tea });
   meet(a.edit(increment('likes', 10)), b);
   a.now += 1000;
@@ -77,7 +77,7 @@ test('[COLL-16] an undone delete keeps the likes, and a concurrent edit', () => 
   expect([a.item, a.conflicts]).toEqual([{ ...tea, title: 'rum', likes: 11 }, {}]);
 });
 
-test('[COLL-16] undo keeps an item and a number that another tab has written since, and revives no item that it has deleted', () => {
+test('undo keeps an item and a number that another tab has written since, and revives no item that it has deleted', () => {
   const [a, b] = tabsWith({ ...tea });
   a.hear(b.hear(a.edit(increment('likes'))).edit(patch({ likes: 0 })));
   expect([a.undo(), a.undo(), a.item]).toEqual([[], [], tea]);
@@ -85,7 +85,7 @@ test('[COLL-16] undo keeps an item and a number that another tab has written sin
   expect([a.undo(), a.item]).toEqual([[], undefined]);
 });
 
-test('[COLL-16] edits in a row are one step, and a new edit ends redo', async () => {
+test('edits in a row are one step, and a new edit ends redo', async () => {
   const { set, delete: drop, undo, redo, snapshot } = await todosOf((await ring(1)).a);
   expect(await undo()).toBe(false);
   for (const id of ['1', '2']) await within(set(id, tea));
@@ -101,7 +101,7 @@ test('[COLL-16] edits in a row are one step, and a new edit ends redo', async ()
   expect(snapshot()).toMatchObject({ canUndo: true, canRedo: false });
 });
 
-test('[COLL-16] a failed edit is no step, and a failed undo can be tried again', async () => {
+test('a failed edit is no step, and a failed undo can be tried again', async () => {
   const { a } = await ring(1);
   const todos = await todosOf(a);
   await within(todos.seed('1', tea));
@@ -114,7 +114,7 @@ test('[COLL-16] a failed edit is no step, and a failed undo can be tried again',
   expect([todos.get('1'), todos.snapshot().canUndo]).toEqual([tea, false]);
 });
 
-test('[COLL-16] the edits of a gesture are one step, however many awaits lie between them', async () => {
+test('the edits of a gesture are one step, however many awaits lie between them', async () => {
   const todos = await todosOf((await ring(1)).a);
   await within(todos.set('1', tea));
   const end = todos.beginStep();

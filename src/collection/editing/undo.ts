@@ -1,5 +1,5 @@
 /**
- * The edit that takes back an earlier edit of this tab ([COLL-16]). The invariant: it changes nothing that another tab has written since.
+ * The edit that takes back an earlier edit of this tab. The invariant: it changes nothing that another tab has written since.
  * It leaves out the writes that this tab has, and its own writes yield to those that come later.
  */
 import { isAppend } from '../item/arrays.ts';

@@ -64,7 +64,7 @@ test('[COLL-35] the upgrade of another version of the item brings no removed ele
   expect(a.shown?.tags).toEqual(['b', 'c']);
 });
 
-test('[COLL-35] [COLL-3] an append that waits for its put shows the elements that arrive meanwhile', () => {
+test('[COLL-35] an append that waits for its put shows the elements that arrive meanwhile', () => {
   const [a, b] = tabsWith({ tags: ['m'] });
   a.queue(patch({ tags: ['m', 'a'] }));
   expect(tagsOf(a.hear(append(b, 'b')))).toEqual(['m', 'b', 'a']);
@@ -96,7 +96,7 @@ test('[COLL-35] appends that create their item both apply', () => {
   expect([a.item, a.conflicts]).toEqual([{ tags: ['m', 'a', 'b'] }, {}]);
 });
 
-test('[COLL-35] [COLL-16] the undo of an append leaves the appends of other tabs', () => {
+test('[COLL-35] the undo of an append leaves the appends of other tabs', () => {
   for (const hasHeard of [false, true]) {
     const [a, b] = tabsWith({ tags: ['m'] });
     append(a, 'a');
@@ -178,7 +178,7 @@ test('[COLL-15] a removal holds beside a new order, also after the array has for
   expect(tagsOf(a)).toEqual([...range(100).slice(60).reverse(), 'x']);
 });
 
-test('[COLL-15] [COLL-13] an array whose additions leave no room becomes one value, and keeps its removals', () => {
+test('[COLL-15] an array whose additions leave no room becomes one value, and keeps its removals', () => {
   // Each tab adds every other element, so the additions cannot be packed.
   const [a, b] = tabsWith({ text: '', tags: range(3000) });
   const everyOther = (rest: number) => range(3000).flatMap((at) => (at % 2 === rest ? [add(at)] : []));

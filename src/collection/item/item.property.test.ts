@@ -72,7 +72,7 @@ test('[COLL-5] merging items is commutative, associative and idempotent, and the
   await fc.assert(law, runs);
 });
 
-test('[COLL-3] an edit has the effect that it shows, and all tabs end equal', async () => {
+test('an edit has the effect that it shows, and all tabs end equal', async () => {
   const law = fc.property(historyOf(anyEdit), (history) => {
     const { tabs, first } = play(history, (tab, edit) => {
       const expected = editedFields(id, tab.item, edit);

@@ -34,7 +34,7 @@ export interface Write {
 export interface Increment {
   readonly kind: 'increment';
   readonly stamp: Stamp;
-  /** A counter adds in another order than its tab, so a sum of fractions may round differently, and cross a bound of the schema ([COLL-19]). */
+  /** A counter adds in another order than its tab, so a sum of fractions may round differently, and cross a bound of the schema. */
   readonly rounding?: readonly [sum: number, shown: number];
 }
 

@@ -4,7 +4,7 @@ import { itemConflictsOf } from '../../store/internals.ts';
 import { heal, isolate, nobody, ring, until, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
 
-test.each(['gin', 'rum'])('[COLL-46] an element finds a conflict, and ends it by keeping %s', async (kept) => {
+test.each(['gin', 'rum'])('an element finds a conflict, and ends it by keeping %s', async (kept) => {
   const { opened: all, a, b } = await ring(2);
   const [ofAda, changed] = [itemConflictsOf(a), vi.fn()];
   ofAda.addEventListener('change', changed);

@@ -1,4 +1,4 @@
-/** The conflicts of a collection's items, and which of them the application has read ([COLL-46]). Each result stays the same object until it changes. */
+/** The conflicts of a collection's items, and which of them the application has read. Each result stays the same object until it changes. */
 import type { Losers } from '../item/field.ts';
 import { frozen, isSameJson } from '../json.ts';
 

@@ -4,7 +4,7 @@ import { ring, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
 import { SortedItems } from './sorted-items.ts';
 
-test('[COLL-1] each version has the items of its moment in order, however late it is read', async () => {
+test('each version has the items of its moment in order, however late it is read', async () => {
   const run = fc.record({ from: fc.nat(600), length: fc.nat(400), isDelete: fc.boolean() });
   const property = fc.property(fc.array(run, { maxLength: 8 }), (runs) => {
     const [items, model] = [new SortedItems<number>(), new Map<string, number>()];
@@ -20,7 +20,7 @@ test('[COLL-1] each version has the items of its moment in order, however late i
   await fc.assert(property, { seed: 1, numRuns: 20 });
 });
 
-test('[COLL-1] a snapshot has a real Map, which later edits leave as it is', async () => {
+test('a snapshot has a real Map, which later edits leave as it is', async () => {
   const todos = await todosOf((await ring(1)).a);
   await within(todos.set('b', tea));
   const before = todos.snapshot();
@@ -30,7 +30,7 @@ test('[COLL-1] a snapshot has a real Map, which later edits leave as it is', asy
   expect([...todos.snapshot().items.keys()]).toEqual(['a', 'b']);
 });
 
-test('[SYNC-10] an edit copies no unsynced ids, and a snapshot that is read late has those of its moment', async () => {
+test('an edit copies no unsynced ids, and a snapshot that is read late has those of its moment', async () => {
   const todos = await todosOf((await ring(1)).a);
   await within(todos.set('first', tea));
   const before = todos.snapshot();

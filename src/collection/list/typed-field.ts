@@ -1,5 +1,5 @@
 /**
- * Keeps what the user types into a form control that is bound to an item ([COLL-21]). A schema may trim the text, refuse it, or take time,
+ * Keeps what the user types into a form control that is bound to an item. A schema may trim the text, refuse it, or take time,
  * and the page would then reset the control. So this tab shows the typed value until the control loses the focus, or until another edit
  * changes the field. The invariant: the value is only shown. The stored item has passed the schema.
  */

@@ -1,4 +1,4 @@
-/** The ids of a collection that have unsynced writes ([SYNC-10]). On a device that is alone, these may be all its ids. */
+/** The ids of a collection that have unsynced writes. On a device that is alone, these may be all its ids. */
 import type { UnsyncedKeys } from '../../store/sync/unsynced-keys.ts';
 import { minVersionId } from '../item/markers.ts';
 import { type LazyMap, SortedItems } from './sorted-items.ts';

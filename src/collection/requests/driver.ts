@@ -23,9 +23,9 @@ export interface DriverEvents {
   watchFailed(error: unknown): void;
   /** Whether the schema refuses the item that the model shows. Never throws or rejects. */
   isInvalid(id: string): boolean | Promise<boolean>;
-  /** A sibling of this item does not decrypt, and the item shows without it ([SEAL-5]). */
+  /** A sibling of this item does not decrypt, and the item shows without it. */
   siblingLeftOut(error: Error, id: string): void;
-  /** A set has found its item stored already. Returns its receipt, or throws a QuorumError ([COLL-32]). */
+  /** A set has found its item stored already. Returns its receipt, or throws a QuorumError. */
   unchanged(key: string, context: Context): Receipt;
 }
 
@@ -176,7 +176,7 @@ export class CollectionDriver implements Editor {
       }
     } catch (error) {
       if (signal.aborted) return;
-      // A node in memory could not load the items, so `start` rejects ([HOST-34]).
+      // A node in memory could not load the items, so `start` rejects.
       if (error instanceof UnreachableError) return this.stop(error);
       this.#setStatus('offline');
       this.#events.watchFailed(error);
@@ -241,7 +241,7 @@ export class CollectionDriver implements Editor {
     for (const call of calls) this.#events.succeeded(call, receipt);
   }
 
-  /** The queued edits were checked on top of the failed ones. If the item is invalid without those, they fail too ([COLL-4]). */
+  /** The queued edits were checked on top of the failed ones. If the item is invalid without those, they fail too. */
   async #failed(put: ItemPut, error: unknown): Promise<void> {
     if (this.model.repeats(put, error)) return this.#writes.repeat(this.#requestsOf([put]));
     const { failed, queued } = this.model.failed(put);

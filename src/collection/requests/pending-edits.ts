@@ -18,7 +18,7 @@ export class PendingEdit {
   finish: ((receipt: Receipt) => Outcome | Promise<Outcome>) | undefined;
   /** Whether another edit has made this one, and reports its failure. */
   isInner = false;
-  /** The edits whose place this one has taken. They end as it does ([COLL-34]). */
+  /** The edits whose place this one has taken. They end as it does. */
   replaced: readonly Call[] | undefined;
 
   constructor(id: string, call: Call) {

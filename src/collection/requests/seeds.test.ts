@@ -74,7 +74,7 @@ test('[COLL-14] a set of the seed takes back no concurrent edit of its fields', 
   expect([one.item, one.conflicts]).toEqual([{ title: 'rum', tags: [] }, {}]);
 });
 
-test('[COLL-14] [COLL-13] a seeded item of the largest size can be set', async () => {
+test('[COLL-14] a seeded item of the largest size can be set', async () => {
   const { fields, itemBytes } = collectionLimits;
   const value = 'x'.repeat(itemBytes / fields - 12);
   const large = { ...tea, ...Object.fromEntries(Array.from({ length: fields - 3 }, (_, at) => [`f${at}`, value])) };
@@ -192,7 +192,7 @@ test('[COLL-14] a seed shows at once, and is not stored if the room has its item
   expect((await within(other.get('todo/1'))).values).toHaveLength(1);
 });
 
-test('[COLL-14] [COLL-34] a removal that asks for its item is not applied to a later seed', async () => {
+test('[COLL-14] a removal that asks for its item is not applied to a later seed', async () => {
   const { guest, host } = await guestAndHost();
   await within(Promise.all([guest.remove('1', 'tags', 'ben'), guest.seed('1', { ...tea, tags: [] })]));
   await until(() => `${host.get('1')?.tags}` === 'eve');
@@ -227,7 +227,7 @@ test('[COLL-9] a changed default stores its elements once', () => {
   expect(texts.join().match(/inbox/g)).toHaveLength(1);
 });
 
-test.each([set, seed])('[COLL-16] [COLL-47] an undo back to a seed leaves the values of the first start', (start) => {
+test.each([set, seed])('[COLL-47] an undo back to a seed leaves the values of the first start', (start) => {
   const [host, guest] = [new Tab(1).edit(start({ title: 'tea', note: 'hot' })), new Tab(2)];
   guest.now += 1000;
   guest.edit(seed({ title: 'untitled' })).edit(patch({ title: 'oops', note: 'oops' }));

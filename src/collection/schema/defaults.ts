@@ -1,4 +1,4 @@
-/** Stores a schema's defaults at every depth, so that all tabs see the same default also if it is a time or random ([COLL-19]). */
+/** Stores a schema's defaults at every depth, so that all tabs see the same default also if it is a time or random. */
 import { checkedCopyOf } from '../../api/codec.ts';
 import { InvalidItemError } from '../errors.ts';
 import { type Fields, fieldOf, isRecord } from '../json.ts';

@@ -1,4 +1,4 @@
-/** Fits an edit to the schema. The invariant: the edited item is valid, and each tab with this schema reads it alike ([COLL-19]). */
+/** Fits an edit to the schema. The invariant: the edited item is valid, and each tab with this schema reads it alike. */
 
 import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
 import { InvalidItemError } from '../errors.ts';
@@ -34,7 +34,7 @@ export function* fitEdit(id: string, given: Edit, current: Fields | undefined, o
 
 /**
  * Tells what the user has changed by a set or a patch from what the schema has filled in. A default is stored as such, and
- * alone it makes no put ([COLL-32]). `given`: the edited fields without defaults.
+ * alone it makes no put. `given`: the edited fields without defaults.
  */
 function withImpliedDefaults(fitted: Fitted, given: Fields, current: Fields, shown: Fields): Fitted {
   const { edit, fields, item } = fitted;

@@ -76,32 +76,29 @@ const anyEdit = fc.oneof(
   element.map(remove),
 );
 
-test.each(schemas)(
-  '[COLL-19] with %s, an accepted edit leaves a valid item, which all tabs read alike',
-  async (_, schema) => {
-    let accepted = 0;
-    const law = fc.property(fc.array(anyEdit), (edits) => {
-      const [page, other] = [new Page(1, schema).call(set(least)), new Page(2, schema)];
-      for (const given of edits) {
-        let expected = page.shown;
-        try {
-          const { edit, valid } = page.plan(given);
-          page.edit(edit);
-          expected = valid?.item;
-          accepted += 1;
-        } catch (error) {
-          expect(error).toBeInstanceOf(InvalidItemError);
-          expect(String(error)).not.toContain('another value each time');
-        }
-        expect([page.shown, other.hear(page).shown]).toEqual([expected, page.shown]);
+test.each(schemas)('with %s, an accepted edit leaves a valid item, which all tabs read alike', async (_, schema) => {
+  let accepted = 0;
+  const law = fc.property(fc.array(anyEdit), (edits) => {
+    const [page, other] = [new Page(1, schema).call(set(least)), new Page(2, schema)];
+    for (const given of edits) {
+      let expected = page.shown;
+      try {
+        const { edit, valid } = page.plan(given);
+        page.edit(edit);
+        expected = valid?.item;
+        accepted += 1;
+      } catch (error) {
+        expect(error).toBeInstanceOf(InvalidItemError);
+        expect(String(error)).not.toContain('another value each time');
       }
-    });
-    await fc.assert(law, runs);
-    expect(accepted).toBeGreaterThan(runs.numRuns);
-  },
-);
+      expect([page.shown, other.hear(page).shown]).toEqual([expected, page.shown]);
+    }
+  });
+  await fc.assert(law, runs);
+  expect(accepted).toBeGreaterThan(runs.numRuns);
+});
 
-test.each(schemas)('[COLL-19] with %s, an edit of a field that the schema ignores is refused', async (_, schema) => {
+test.each(schemas)('with %s, an edit of a field that the schema ignores is refused', async (_, schema) => {
   const page = new Page(1, schema).call(set(least));
   const law = fc.property(fc.stringMatching(/^x\w*$/), fc.nat(), (field, value) => {
     for (const edit of [patch({ [field]: value }), increment(field), { ...add(value), field }])
@@ -110,12 +107,12 @@ test.each(schemas)('[COLL-19] with %s, an edit of a field that the schema ignore
   await fc.assert(law, runs);
 });
 
-test('[COLL-19] a value that differs each time and cannot be stored is refused', () => {
+test('a value that differs each time and cannot be stored is refused', () => {
   for (const made of [z.date().default(() => new Date()), z.number().transform(double).prefault(next)])
     expect(() => new Page(1, z.object({ made })).call(set({}))).toThrow('made: the schema gives another value');
 });
 
-test('[COLL-19] an increment is refused if it leaves the bounds, or if rounding swallows it', () => {
+test('an increment is refused if it leaves the bounds, or if rounding swallows it', () => {
   const page = new Page(1, z.object({ sum: z.number().min(0) })).call(set({ sum: 0.1 }), increment('sum', 0.2));
   expect(() => page.call(increment('sum', -0.3000000000000001))).toThrow(InvalidItemError);
   expect(() => page.call(patch({ sum: 1e20 }), increment('sum'))).toThrow('too small');

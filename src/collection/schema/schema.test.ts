@@ -14,7 +14,7 @@ const schemas = {
   ArkType: type({ title: 'string > 0', done: 'boolean', likes: 'number = 0', '+': 'delete' }),
 };
 
-test.each(Object.entries(schemas))('[COLL-11] %s refuses bad edits, and bad items are left out', async (_, schema) => {
+test.each(Object.entries(schemas))('%s refuses bad edits, and bad items are left out', async (_, schema) => {
   const { a } = await ring(1);
   await within(a.bytes.put('todo/bad', jsonBytes({ title: 7, done: false })));
   await within(a.bytes.put('todo/binary', Uint8Array.of(0xff)));
@@ -36,7 +36,7 @@ test.each(Object.entries(schemas))('[COLL-11] %s refuses bad edits, and bad item
   expect((await within(a.get('todo/newer'))).values).toMatchObject([{ color: 'green', done: true, likes: 1 }]);
 });
 
-test('[COLL-11] types follow the schema', async () => {
+test('types follow the schema', async () => {
   const { a } = await ring(1);
   type Shown = { title: string; done: boolean; likes: number } | undefined;
   const byZod = await openCollection(a, 'z/', { schema: schemas.Zod });
@@ -52,7 +52,7 @@ test('[COLL-11] types follow the schema', async () => {
   await expect(byZod.patch('1', { title: 7 })).rejects.toThrow('title');
 });
 
-test('[COLL-11] a default is stored once for all tabs, and a transform is applied once', async () => {
+test('a default is stored once for all tabs, and a transform is applied once', async () => {
   const { a, b } = await ring(2);
   let made = 0;
   const schema = z.object({
@@ -84,7 +84,7 @@ test('[COLL-41] an invalid merge of valid edits shows as its latest valid versio
   expect(two.invalid().size).toBe(0);
 });
 
-test('[COLL-11] with an asynchronous schema, edits keep their order, and `live` waits for the checks', async () => {
+test('with an asynchronous schema, edits keep their order, and `live` waits for the checks', async () => {
   const { a } = await ring(1);
   const schema = schemas.Zod.refine(async ({ title }) => {
     await new Promise((resolve) => setTimeout(resolve, title === 'tea' ? 500 : 10));
@@ -103,7 +103,7 @@ test('[COLL-11] with an asynchronous schema, edits keep their order, and `live` 
 test.each([
   ['throws', () => JSON.parse('')],
   ['rejects', () => Promise.reject(new SyntaxError())],
-])('[COLL-11] a schema that %s makes the item invalid', async (_, validate) => {
+])('a schema that %s makes the item invalid', async (_, validate) => {
   const { a } = await ring(1);
   await within(a.bytes.put('todo/old', jsonBytes(tea)));
   const todos = await todosOf(a, {
@@ -114,7 +114,7 @@ test.each([
   await expect(todos.set('1', tea)).rejects.toThrow('the schema threw SyntaxError');
 });
 
-test('[COLL-11] an edit checks no other item', async () => {
+test('an edit checks no other item', async () => {
   const { a } = await ring(1);
   const validate = vi.fn((value: unknown) => ({ value: value as Todo }));
   const todos = await todosOf(a, { schema: { '~standard': { version: 1, vendor: 'test', validate } } });

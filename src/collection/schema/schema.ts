@@ -1,4 +1,4 @@
-/** Checks items against a Standard Schema ([COLL-11]). A synchronous schema gives each result at once, an asynchronous one a promise. */
+/** Checks items against a Standard Schema. A synchronous schema gives each result at once, an asynchronous one a promise. */
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { InvalidItemError, type ItemIssue } from '../errors.ts';
 import { type Fields, frozen } from '../json.ts';

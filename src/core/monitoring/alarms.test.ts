@@ -25,7 +25,7 @@ describe('the node’s alarms', () => {
     expect(alarms.raised).toMatchObject([{ code: 'clock-size', since: 2, message: expect.stringContaining('"cart"') }]);
   });
 
-  test('[MON-1] a node that reaches no other has an alarm, which blames no link', () => {
+  test('a node that reaches no other has an alarm, which blames no link', () => {
     const alarms = new Alarms();
     alarms.update(1, { ...calm, isAlone: true });
     expect(codes(alarms)).toEqual(['isolated']);
@@ -36,13 +36,13 @@ describe('the node’s alarms', () => {
     expect(codes(alarms)).toEqual([]);
   });
 
-  test('[MON-1] old hints that no node can take over are an alarm that names their owners', () => {
+  test('old hints that no node can take over are an alarm that names their owners', () => {
     const alarms = new Alarms();
     alarms.update(1, { ...calm, stranded: { count: 7, owners: new Set(['aaaaaaaaaaaa']) } });
     expect(alarms.raised).toMatchObject([{ code: 'hints-old', message: expect.stringMatching(/^7 .*aaaaaaaaaaaa/) }]);
   });
 
-  test('[MON-1] [RING-2] a history that fills up is an alarm that names the members it waits for', () => {
+  test('[RING-2] a history that fills up is an alarm that names the members it waits for', () => {
     const alarms = new Alarms();
     alarms.update(1, { ...calm, unfolded: { length: 5001, most: 10_000, waitsFor: ['aaaaaaaaaaaa'] } });
     expect(alarms.raised).toMatchObject([
@@ -50,7 +50,7 @@ describe('the node’s alarms', () => {
     ]);
   });
 
-  test('[MON-1] an alarm keeps its beginning while its cause lasts, and begins again after it', () => {
+  test('an alarm keeps its beginning while its cause lasts, and begins again after it', () => {
     const alarms = new Alarms();
     for (const now of [1, 2]) alarms.update(now, oversized('siblings', 25));
     expect(alarms.raised).toMatchObject([{ code: 'siblings', since: 1 }]);

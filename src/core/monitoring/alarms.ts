@@ -1,6 +1,6 @@
 /**
  * Tells users of problems that a node cannot solve by itself, such as too many siblings, undeliverable hints, or no reachable peer. This file
- * lists the codes of all alarms, and turns the conditions that the core observes into messages, each with a cause and a next step ([MON-1]).
+ * lists the codes of all alarms, and turns the conditions that the core observes into messages, each with a cause and a next step.
  */
 import type { NodeId } from '../ids.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Serves `inspect()`, a debugging aid that shows how the replicas of a key differ ([MON-4]). It asks each reachable node of the
+ * Serves `inspect()`, a debugging aid that shows how the replicas of a key differ. It asks each reachable node of the
  * preference list for its versions, and returns the answers side by side. Unlike a get, it merges and repairs nothing.
  */
 

@@ -1,4 +1,4 @@
-/** The object of one account: it knows the objects in which the account has had sockets, so that they can be closed ([KEEP-51]). */
+/** The object of one account: it knows the objects in which the account has had sockets, so that they can be closed. */
 import type { AccountCalls, Place } from './calls.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
 import type { Objects } from './objects.ts';

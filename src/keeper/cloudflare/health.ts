@@ -1,4 +1,4 @@
-/** Finds out whether the keeper can store, by writing one row ([EDGE-22]). The invariant: these texts are public, so they quote no error. */
+/** Finds out whether the keeper can store, by writing one row. The invariant: these texts are public, so they quote no error. */
 import { messageOf } from '../message-of.ts';
 import type { ObjectSqlite } from './object-sqlite.ts';
 import { logFailure, type Objects } from './objects.ts';

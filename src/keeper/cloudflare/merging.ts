@@ -1,5 +1,5 @@
 /**
- * Sifts and merges a closed room within its own database ([SEC-26], [KEEP-31]). The invariant: each is one transaction, and can be repeated.
+ * Sifts and merges a closed room within its own database ([SEC-26]). The invariant: each is one transaction, and can be repeated.
  *
  *   source_…    the tables of a twin or a backup, from its first page until the merge
  *   displaced   the entries that have lost a version in a restore. Snapshots have their values

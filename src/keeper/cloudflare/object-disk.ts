@@ -126,7 +126,7 @@ export class ObjectDisk implements RoomDisk {
     return this.#sift(record, roomBytes);
   }
 
-  /** Merges the staged backup with the closed room, in one transaction ([KEEP-31]). Returns a line for the log, if any. */
+  /** Merges the staged backup with the closed room, in one transaction. Returns a line for the log, if any. */
   restore(backup: StagedBackup, roomBytes: number): string | undefined {
     const [sqlite, { record }] = [this.#sqlite, this.#listing];
     const countKeys = (): number => numberOf(sqlite, 'select count(*) from entries');

@@ -1,4 +1,4 @@
-/** The route of the command `tabring`, which hands out secrets. The invariant: without the token, a request reaches no object ([EDGE-21]). */
+/** The route of the command `tabring`, which hands out secrets. The invariant: without the token, a request reaches no object. */
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8Of } from '../../core/basics/utf8.ts';

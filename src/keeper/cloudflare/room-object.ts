@@ -110,7 +110,7 @@ export class RoomObject implements RoomCalls {
     await room.wake();
   }
 
-  /** The last tab of a sleeping room leaves without a wake, and the stored time may then be days old ([KEEP-11]). */
+  /** The last tab of a sleeping room leaves without a wake, and the stored time may then be days old. */
   #noteUse(): void {
     const room = this.#kept?.room;
     if (room === undefined || this.#objects.settings.unusedMs === undefined) return;
@@ -171,7 +171,7 @@ export class RoomObject implements RoomCalls {
     return room?.name === name && disk?.listing.version === version && !disk?.listing.isTwin ? room : undefined;
   }
 
-  /** All trials of `tabring check` share one object, which has no room ([SIG-16]). */
+  /** All trials of `tabring check` share one object, which has no room. */
   #trial(caller: Caller, asked: RoomRequest): Response | undefined {
     const [link, response] = (this.links.all.length < trialsMax && this.links.accept(caller, asked)) || [];
     if (link === undefined) return undefined;

@@ -1,5 +1,5 @@
 /**
- * Copies a room's database out of its object, or another replica into it, in pages ([EDGE-20]).
+ * Copies a room's database out of its object, or another replica into it, in pages.
  * The invariant: the room's node stays closed during a transfer, so all pages are of one state. A new transfer ends the previous one.
  */
 

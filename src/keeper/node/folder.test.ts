@@ -25,14 +25,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(path, { recursive: true }));
 
-test('[KEEP-82] a folder with a report of the old name opens on a read-only disk', () => {
+test('a folder with a report of the old name opens on a read-only disk', () => {
   writeFileSync(join(path, 'keeper.json'), JSON.stringify(report));
   mkdirSync(join(path, 'rooms'));
   disk.isReadOnly = true;
   expect(new KeeperFolder(path).ids()).toEqual([]);
 });
 
-test('[KEEP-82] the last report of an old server that ends while the new one starts replaces no later one', () => {
+test('the last report of an old server that ends while the new one starts replaces no later one', () => {
   const folder = new KeeperFolder(path);
   writeFileSync(join(path, 'keeper.json'), JSON.stringify(report));
   folder.lock(0)?.();

@@ -1,4 +1,4 @@
-/** Deletes a room from a folder whose server may run in another process ([KEEP-11]). */
+/** Deletes a room from a folder whose server may run in another process. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { tombstonesOf } from '../tombstones.ts';
 import { noteOf } from './disk/backup-note.ts';

@@ -1,5 +1,5 @@
 /**
- * The keeper of `tabring serve --keep`: the kept rooms of a folder, each with a node while it has tabs ([KEEP-4] to [KEEP-11]).
+ * The keeper of `tabring serve --keep`: the kept rooms of a folder, each with a node while it has tabs ([KEEP-4], [KEEP-7], [KEEP-10]).
  * The invariant: neither its log nor its metrics have a room's name or secret.
  */
 
@@ -228,7 +228,7 @@ export class Keeper implements KeeperPort {
     return answer;
   }
 
-  /** Tabs ask again and again, so each reason gets a line only now and then ([SYNC-9]). */
+  /** Tabs ask again and again, so each reason gets a line only now and then. */
   #logRefusal(reason: string, { message }: Error): void {
     if (Date.now() - (this.#loggedAt.get(reason) ?? 0) < refusalLogMs) return;
     this.#loggedAt.set(reason, Date.now());
@@ -330,7 +330,7 @@ export class Keeper implements KeeperPort {
     return true;
   }
 
-  /** Takes the rooms of "tabring restore" that the keeper does not have ([KEEP-31]). */
+  /** Takes the rooms of "tabring restore" that the keeper does not have. */
   #restoreUnknown(): void {
     for (const { id } of replacementsIn(this.#folder, 'incoming')) {
       if (this.#rooms.has(id) || this.#deleting.has(id)) continue;
@@ -346,7 +346,7 @@ export class Keeper implements KeeperPort {
     }
   }
 
-  /** A disk that fails does not end the server: signaling needs none, and rooms can still be read ([KEEP-34]). */
+  /** A disk that fails does not end the server: signaling needs none, and rooms can still be read. */
   #tryDisk(use: () => void): void {
     try {
       use();

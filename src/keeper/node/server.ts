@@ -1,5 +1,5 @@
 /**
- * Signaling and the keeper inside the HTTP server of an application, such as that of Express ([KEEP-50]).
+ * Signaling and the keeper inside the HTTP server of an application, such as that of Express.
  *
  * ```js
  * const keeper = await attachKeeper(app.listen(3000), { folder: 'rooms' });
@@ -107,7 +107,7 @@ export async function attachKeeper(server: Server, options: KeeperOptions): Prom
 }
 
 /**
- * Makes `server.close` close the keeper too ([KEEP-50]), and returns a function that undoes this. The event `close` alone would
+ * Makes `server.close` close the keeper too, and returns a function that undoes this. The event `close` alone would
  * not do: the server emits it only after the sockets of tabs have ended.
  */
 function closeWith(server: Server, closeKeeper: () => Promise<void>): () => void {

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Standby } from './standby.ts';
 
-test('[KEEP-81] a long wait for the folder is a problem, and a failure to take it does not end the process', async () => {
+test('a long wait for the folder is a problem, and a failure to take it does not end the process', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   using log = vi.spyOn(console, 'log').mockReturnValue();

@@ -1,5 +1,5 @@
 /**
- * The keeper of `attachKeeper`, which waits while another process has its folder, as during a deploy ([KEEP-81]).
+ * The keeper of `attachKeeper`, which waits while another process has its folder, as during a deploy.
  * The invariant: no tab is admitted while it waits. The tab would conclude that the server has no keeper.
  */
 

@@ -1,4 +1,4 @@
-/** The keeper's ends of the trials of `tabring check` ([SIG-16]). Any client can begin one, so they are few and short. */
+/** The keeper's ends of the trials of `tabring check`. Any client can begin one, so they are few and short. */
 
 import type { KeeperServer } from '../../server/keeper-port.ts';
 import type { ClientMessage } from '../../wire/signaling/client-messages.ts';

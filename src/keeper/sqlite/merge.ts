@@ -1,5 +1,5 @@
 /**
- * Merges another stored replica of a room into a closed database, on any host ([SEC-26], [KEEP-31]).
+ * Merges another stored replica of a room into a closed database, on any host ([SEC-26]).
  * The invariant: neither the order of merges nor a repetition changes the result. Callers make the transactions.
  */
 

@@ -1,4 +1,4 @@
-/** A room's database as pages of JSON, for a host without files ([EDGE-20]). The invariant: reading pages writes no row. */
+/** A room's database as pages of JSON, for a host without files. The invariant: reading pages writes no row. */
 import { digest } from '../../core/basics/utf8.ts';
 import { createSnapshotsSql, hasSnapshots } from '../../sqlite/snapshots.ts';
 import type { Sqlite } from '../../sqlite/sqlite.ts';

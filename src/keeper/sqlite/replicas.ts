@@ -29,7 +29,7 @@ export function reapedSetOf(sqlite: Sqlite): ReapedSet {
 }
 
 /**
- * Whether `copy` has a write or a delete that `room` has never seen, or an unexpired snapshot that `room` lacks ([KEEP-35]).
+ * Whether `copy` has a write or a delete that `room` has never seen, or an unexpired snapshot that `room` lacks.
  * `until`: the wall time in ms from which the changes of `copy` do not count.
  */
 export function hasNews(copy: Sqlite, room: Sqlite, now: number, until = Infinity): boolean {

@@ -1,4 +1,4 @@
-/** Reads a room's snapshots for a tab ([DAY-4]). The invariant: it writes nothing, and each answer fits into a payload. */
+/** Reads a room's snapshots for a tab. The invariant: it writes nothing, and each answer fits into a payload. */
 
 import { jsonBytes, utf8Of } from '../../core/basics/utf8.ts';
 import { allChunks, isChunk } from '../../core/file-keys.ts';

@@ -10,7 +10,7 @@ const step = v.variant('type', [
   v.object({
     type: v.picklist(['offer', 'answer']),
     sdp: v.pipe(v.string(), v.maxLength(32_768)),
-    /** Set by a node outside of a browser whose links share one UDP port ([HOST-20]). */
+    /** Set by a node outside of a browser whose links share one UDP port. */
     hasOnePort: v.optional(v.boolean()),
   }),
   v.object({

@@ -76,7 +76,7 @@ test.each<[string, string | undefined, Proxy]>([
   ['404', 'refused', says(404)],
   ['502', 'down', says(502)],
   ['502 behind a valid login', 'down', ({ credentials }) => says(credentials === 'omit' ? 401 : 502)()],
-])('[SIG-40] with %s, the trouble is %s until the next welcome', async (_, trouble, proxy) => {
+])('with %s, the trouble is %s until the next welcome', async (_, trouble, proxy) => {
   const { client, address } = behind(proxy);
   await pass(1000);
   expect([client.serverTrouble, address.movedTo]).toEqual([trouble, undefined]);
@@ -90,7 +90,7 @@ test.each<[string, string, Proxy]>([
   ['503 behind a valid login', 'down', ({ credentials }) => says(credentials === 'include' ? 503 : 403)()],
   ['200', 'refused', says(200)],
   ['an answer that the page may not read', 'refused', fails],
-])('[SIG-40] with %s from another origin, the trouble is %s', async (_, trouble, proxy) => {
+])('with %s from another origin, the trouble is %s', async (_, trouble, proxy) => {
   vi.stubGlobal('location', new URL('https://app.example/'));
   const { client } = behind((request, url) => (request.mode === 'no-cors' ? { type: 'opaque' } : proxy(request, url)));
   await pass(1000);
@@ -118,21 +118,21 @@ test.each(['https://old.example/', 'https://app.example/'])(
   },
 );
 
-test('[SIG-43] a function may return an address relative to the page', async () => {
+test('a function may return an address relative to the page', async () => {
   admitted = 'wss://old.example/sync/?token=1';
   const { client } = behind(fails, () => '/sync/?token=1');
   await pass(100);
   expect(client.state).toBe('open');
 });
 
-test('[SIG-40] the client does not make the browser ask for a password', async () => {
+test('the client does not make the browser ask for a password', async () => {
   const proxy = vi.fn<Proxy>(says(401, { 'WWW-Authenticate': 'Basic' }));
   behind(proxy);
   await pass(1000);
   expect(new Set(proxy.mock.calls.map(([{ credentials }]) => credentials))).toEqual(new Set(['omit']));
 });
 
-test('[SIG-42] the client follows its site, and says what the new server needs', async () => {
+test('the client follows its site, and says what the new server needs', async () => {
   const { client, address } = behind(redirects(tabringAt('https://new.example/apps/')));
   await pass(10_000);
   expect([address.movedTo, client.serverTrouble, client.refused]).toEqual([
@@ -149,7 +149,7 @@ test('[SIG-42] the client follows its site, and says what the new server needs',
 test.each([
   ['/signal', undefined],
   ['/', 'https://new.example/list/?team=a'],
-])('[SIG-42] if all below %s redirects, the page has moved to %s', async (path, movedTo) => {
+])('if all below %s redirects, the page has moved to %s', async (path, movedTo) => {
   vi.stubGlobal('location', new URL('https://old.example/list/?team=a'));
   admitted = 'wss://new.example/signal';
   const moved = redirects(tabringAt('https://new.example/signal'));
@@ -161,7 +161,7 @@ test.each([
   expect([client.state, address.movedTo]).toEqual(['open', movedTo]);
 });
 
-test('[SIG-42] the client returns when the redirect ends', async () => {
+test('the client returns when the redirect ends', async () => {
   const proxy = vi.fn(redirects(tabringAt('https://new.example/')));
   const { client, address } = behind(proxy);
   await pass(1000);
@@ -171,7 +171,7 @@ test('[SIG-42] the client returns when the redirect ends', async () => {
   expect([client.state, address.movedTo]).toEqual(['open', undefined]);
 });
 
-test('[SIG-43] each socket has a new token', async () => {
+test('each socket has a new token', async () => {
   let tokens = 0;
   admitted = `${server}&token=3`;
   const { client } = behind(says(401), () => `${server}&token=${++tokens}`);
@@ -183,7 +183,7 @@ test.each([
   ['fails', fails],
   ['hangs', hangs],
   ['returns no address', () => 'secret'],
-])('[SIG-43] a function that %s is called again, and its last address serves', async (_, broken) => {
+])('a function that %s is called again, and its last address serves', async (_, broken) => {
   const signaling = vi.fn<SignalingFunction>(broken);
   const { client } = behind(fails, signaling);
   await pass(9000);
@@ -197,7 +197,7 @@ test.each([
   expect([client.state, dialed]).toEqual(['open', [server, server]]);
 });
 
-test('[SIG-43] an address that comes after the end makes no socket', async () => {
+test('an address that comes after the end makes no socket', async () => {
   behind(fails, async () => server).client.stop();
   await pass(0);
   expect([dialed, vi.getTimerCount()]).toEqual([[], 0]);

@@ -1,4 +1,4 @@
-/** Asks by HTTP who answers at an address, since a socket that does not open tells a page nothing ([SIG-40]). */
+/** Asks by HTTP who answers at an address, since a socket that does not open tells a page nothing. */
 import { probeType } from '../../wire/signaling/probe.ts';
 
 export type HostAnswer =
@@ -65,7 +65,7 @@ export async function showsApplication(url: URL): Promise<boolean> {
   return page?.includes('tabring-revision') === true;
 }
 
-/** The server of Tabring at another origin to which this address redirects, if there is one ([SIG-42]). */
+/** The server of Tabring at another origin to which this address redirects, if there is one. */
 export async function findNewSite(url: URL): Promise<URL | undefined> {
   const old = httpAddressOf(url);
   const response = await ask(old, { headers: { Accept: probeType } });

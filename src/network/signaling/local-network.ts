@@ -1,5 +1,5 @@
 /**
- * Chrome's Local Network Access ([SIG-17]): a page needs the user's permission to reach a server in a more private network
+ * Chrome's Local Network Access: a page needs the user's permission to reach a server in a more private network
  * than its own. A blocked socket looks like a server that is away, and only the state of the permission tells them apart.
  */
 

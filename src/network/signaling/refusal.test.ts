@@ -49,7 +49,7 @@ test.each([
   ['http://192.168.1.20/', 'ws://192.168.1.21/', { 'local-network': 'denied' }, false],
   ['http://localhost:5173/', 'ws://127.0.0.1:7420/', { 'loopback-network': 'prompt' }, false],
 ])(
-  '[SIG-17] a page at %s that does not reach %s, with the permissions %j, blames the browser: %s',
+  'a page at %s that does not reach %s, with the permissions %j, blames the browser: %s',
   async (page, server, states, isBlamed) => {
     const known = new Map(Object.entries(states));
     const query = async ({ name }: { name: string }) =>

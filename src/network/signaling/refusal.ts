@@ -117,7 +117,7 @@ function refusalOf(failure: Exclude<Failure, { kind: 'unopened' }>, url: URL): S
 }
 
 /**
- * For a signaling server that seems to be away: whether the browser itself may be the reason ([SIG-17]). That is no refusal,
+ * For a signaling server that seems to be away: whether the browser itself may be the reason. That is no refusal,
  * since the server may really be away, so the tab goes on without it.
  */
 export async function blockedByBrowser(url: URL): Promise<SignalingError | undefined> {

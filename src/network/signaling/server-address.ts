@@ -1,5 +1,5 @@
 /**
- * The address for a transport's next socket, which may have a new token ([SIG-43]) or be at a new site ([SIG-42]).
+ * The address for a transport's next socket, which may have a new token or be at a new site.
  * The invariant: a function that fails or hangs only delays a socket, which then takes the last address.
  */
 import type { SignalingError } from '../../api/errors.ts';

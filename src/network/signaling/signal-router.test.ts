@@ -94,7 +94,7 @@ describe('[SIG-1] introductions over links', () => {
     expect([peer.hangUp.mock.calls, peer.end.mock.calls]).toEqual([[[]], []]);
   });
 
-  test('[MON-3] questions for this node’s view, and answers, go to the node above', () => {
+  test('questions for this node’s view, and answers, go to the node above', () => {
     const { is, world } = introductions();
     for (const type of ['ask', 'digest']) expect(is.payload(neighbour(a), encode({ type }))).toBe(true);
     expect(world.other).toHaveBeenLastCalledWith(a.id, encode({ type: 'digest' }));

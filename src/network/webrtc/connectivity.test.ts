@@ -27,7 +27,7 @@ async function alarmAfter(
   return connectivity.alarm;
 }
 
-describe('[NET-11] if others are there and no link opens, an alarm names the likely cause', () => {
+describe('if others are there and no link opens, an alarm names the likely cause', () => {
   test.each([
     ['no STUN', {}, /^No STUN server is configured.*TABRING_STUN_PORT/],
     [
@@ -123,7 +123,7 @@ test('[NET-6] the alarm ends with the first link, and when all others have left'
   expect(connectivity.alarm).toBeUndefined();
 });
 
-describe('[NET-16] hosted TURN', () => {
+describe('hosted TURN', () => {
   const stun = [{ urls: 'stun:shop.example' }];
 
   function connectivityWith(options: ConstructorParameters<typeof Connectivity>[0]): Connectivity {
@@ -177,7 +177,7 @@ describe('[NET-16] hosted TURN', () => {
 });
 
 test.each(['RTCPeerConnection', 'createDataChannel'])(
-  "[NET-31] if %s throws, the alarm has the browser's words until a connection is created",
+  "if %s throws, the alarm has the browser's words until a connection is created",
   async (failing) => {
     let isAtLimit = true;
     const call = (name: string) => {

@@ -1,6 +1,6 @@
 /**
  * Gives connections the ICE servers of the page, or else the signaling server's. Raises the
- * alarm if the signaling server lists other tabs, and no link to any of them opens ([NET-11]).
+ * alarm if the signaling server lists other tabs, and no link to any of them opens.
  */
 
 import type { StoreOptions } from '../../api/api.ts';
@@ -53,7 +53,7 @@ export class Connectivity {
     return this.#config;
   }
 
-  /** Takes the outcome of each attempt to create a connection ([NET-31]). */
+  /** Takes the outcome of each attempt to create a connection. */
   readonly created = (refusal: string | undefined): void => {
     if (refusal === this.#refusal) return;
     this.#refusal = refusal;

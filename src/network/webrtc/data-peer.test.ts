@@ -72,7 +72,7 @@ test('[NET-1] the stand-in for streams passes on data at once, as plain bytes', 
   expect(received).toStrictEqual([Uint8Array.of(1, 2, 3)]);
 });
 
-test('[API-3] a destroyed peer reports its close, and leaves no timer', async () => {
+test('a destroyed peer reports its close, and leaves no timer', async () => {
   vi.useFakeTimers();
   const { peer, connection } = connecting();
   const closed = vi.fn();

@@ -1,5 +1,5 @@
 /**
- * Why no link opens ([NET-11]), judged by the ICE servers and by the kinds of candidates that both ends have gathered:
+ * Why no link opens, judged by the ICE servers and by the kinds of candidates that both ends have gathered:
  * `host` needs nothing, `srflx` needs an answer of a STUN server by UDP, and `relay` needs a TURN server.
  */
 import { parseIceUrl } from '../../wire/signaling/ice-url.ts';

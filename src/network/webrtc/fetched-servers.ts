@@ -1,5 +1,5 @@
 /**
- * The ICE servers that a function of the page fetches, most often from a hosted TURN service ([NET-16]). The invariant: a function
+ * The ICE servers that a function of the page fetches, most often from a hosted TURN service. The invariant: a function
  * that fails or hangs delays an attempt only briefly, and fails none.
  */
 import { iceRefusal, iceServersIn, iceServersRule } from '../../api/ice-servers.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readNetwork } from './network.ts';
 
-test('[HOST-21] addresses are read as people write them', async () => {
+test('addresses are read as people write them', async () => {
   const environment = { TABRING_PUBLIC_ADDRESS: ' [2001:db8::7] ', TABRING_UDP_HOST: 'localhost' };
   expect(await readNetwork(undefined, environment)).toEqual({ publicAddress: '2001:db8::7', udpHost: '127.0.0.1' });
   expect(await readNetwork(undefined, { TABRING_PUBLIC_ADDRESS: '' })).toEqual({});
@@ -13,6 +13,6 @@ test.each([
   [{ TABRING_PUBLIC_ADDRESS: 'https://shop.example' }, 'must be one IP address'],
   [{ TABRING_PUBLIC_ADDRESS: 'localhost' }, 'leads to 127.0.0.1'],
   [{ TABRING_UDP_HOST: '203.0.113.7' }, 'goes into TABRING_PUBLIC_ADDRESS'],
-])('[HOST-21] %o is refused with the fix', async (environment, fix) => {
+])('%o is refused with the fix', async (environment, fix) => {
   await expect(readNetwork(undefined, environment)).rejects.toThrow(fix);
 });

@@ -15,13 +15,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test('[HOST-12] a symbolic link leads to its node, and finding it changes nothing in the folder', () => {
+test('a symbolic link leads to its node, and finding it changes nothing in the folder', () => {
   symlinkSync('node.sqlite', join(folder, 'link.sqlite'));
   expect(findFile(folder, 'link.sqlite')).toBe(node);
   expect(readdirSync(folder).sort()).toEqual(['link.sqlite', 'node.sqlite']);
 });
 
-test('[HOST-12] a symbolic link to a name that is now an alias leads to its node', () => {
+test('a symbolic link to a name that is now an alias leads to its node', () => {
   addAlias('taken-over.sqlite', node);
   symlinkSync('taken-over.sqlite', join(folder, 'link.sqlite'));
   expect(findFile(folder, 'link.sqlite')).toBe(node);

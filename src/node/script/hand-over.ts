@@ -1,4 +1,4 @@
-/** A script's node in memory never comes back. So before it closes, it hands its data over, and leaves the ring ([HOST-32]). */
+/** A script's node in memory never comes back. So before it closes, it hands its data over, and leaves the ring. */
 import type { Store, StoreOptions } from '../../api/api.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import { isChunk } from '../../core/file-keys.ts';

@@ -1,4 +1,4 @@
-/** A script's node with a folder ([HOST-31]). Its file is the one that `tabring keep` would use for the room. */
+/** A script's node with a folder. Its file is the one that `tabring keep` would use for the room. */
 
 import { mkdirSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -69,7 +69,7 @@ function realFolder(folder: string): string {
   }
 }
 
-/** The room's secret may have been replaced while the folder's node was closed. That node then hands its data over ([HOST-12]). */
+/** The room's secret may have been replaced while the folder's node was closed. That node then hands its data over. */
 function takeOverPredecessors<T>(node: KeptNode<T>): void {
   const waiting = new Set(node.predecessors);
   if (waiting.size === 0) return;

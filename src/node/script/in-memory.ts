@@ -1,5 +1,5 @@
 /**
- * A script's node in memory ([HOST-32]). It is a visitor, and mostly holds no data. But it keeps the writes that no other node could
+ * A script's node in memory. It is a visitor, and mostly holds no data. But it keeps the writes that no other node could
  * take, and it is a member if the room had none. So `close` first hands that data over (hand-over.ts).
  *
  * The invariant: data that may be on no other node never ends with the store, or with the process, without a warning or an error,

@@ -1,6 +1,6 @@
 /**
  * The first result of a held prefix has the keys on the node's disk ([HOLD-2]), and collections, documents and files open with it. A
- * node in memory has no such keys, so its first result waits for those of the room ([HOST-34]).
+ * node in memory has no such keys, so its first result waits for those of the room.
  */
 import type { Store } from '../../api/api.ts';
 import { UnreachableError } from '../../api/errors.ts';

@@ -1,4 +1,4 @@
-/** `openStore` in Node.js ([HOST-30]): a node in memory, or one with a folder. */
+/** `openStore` in Node.js: a node in memory, or one with a folder. */
 import { openInFolder } from './in-folder.ts';
 import { openInMemory } from './in-memory.ts';
 import type { NodeStoreOptions, RoomAddress, ScriptStore } from './options.ts';

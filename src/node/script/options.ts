@@ -6,12 +6,12 @@ import type { SignalingFunction } from '../../api/signaling-function.ts';
 export interface NodeStoreOptions<T> extends Omit<StoreOptions<T>, 'room' | 'signaling' | 'join' | 'zone' | 'ports'> {
   /**
    * The signaling server, as `ws://`, `wss://`, `http://` or `https://` address, or as a host name alone. Default: the server of the
-   * link's page. The store calls a function before each new socket, so it can renew a token ([SIG-43]).
+   * link's page. The store calls a function before each new socket, so it can renew a token.
    */
   signaling?: string | URL | SignalingFunction;
   /**
-   * The folder for the node's data, with one SQLite file for each room. The next `openStore` with this folder is the same node
-   * ([HOST-31]). Without a folder, the data is in memory, and `close()` hands it over ([HOST-32]).
+   * The folder for the node's data, with one SQLite file for each room. The next `openStore` with this folder is the same node.
+   * Without a folder, the data is in memory, and `close()` hands it over.
    */
   folder?: string | URL;
   /** When this node becomes a member, as in a page. Default: 'visit' in memory, and 'now' with a folder. */
@@ -51,7 +51,7 @@ export interface RoomAddress {
 export interface ScriptStore<T> extends Store<T> {
   /**
    * Closes the store. Without a folder, it first hands the data in memory over. If no other node takes that, it rejects with an
-   * UnsyncedError, and the store stays open ([HOST-32]).
+   * UnsyncedError, and the store stays open.
    */
   close(): Promise<void>;
   /** With `force`, the store also closes if no other node takes its data, which is then lost. */

@@ -1,4 +1,4 @@
-/** Checks the arguments of `openStore` in Node.js, before any file or socket is opened ([API-1]). */
+/** Checks the arguments of `openStore` in Node.js, before any file or socket is opened. */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { checkNames, isObject } from '../../api/options.ts';

@@ -22,14 +22,14 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-test('[HOST-4] of two servers, the one nearer to the page is taken, though it answers later', async () => {
+test('of two servers, the one nearer to the page is taken, though it answers later', async () => {
   servers.set('/', 10).set('/lists/', 500);
   const found = findServer(page, options);
   await vi.runAllTimersAsync();
   expect((await found)?.href).toBe('wss://shop.example/lists/');
 });
 
-test('[HOST-4] a server that starts later is found for a later socket', async () => {
+test('a server that starts later is found for a later socket', async () => {
   const { redirect } = await followServer(page, options);
   const asked = new URL('wss://shop.example/lists/?room=abc');
   for (const path of ['/', '/lists/']) {

@@ -1,5 +1,5 @@
 /**
- * Finds the signaling server of a page ([HOST-4]). A link does not say where its application begins: the server of /shop/lists/42
+ * Finds the signaling server of a page. A link does not say where its application begins: the server of /shop/lists/42
  * may be at /shop/lists/, at /shop/ or at /. The one nearest to the page counts.
  */
 import { onAbort } from '../../async/on-abort.ts';

@@ -112,12 +112,12 @@ describe('SQLite', () => {
     await storage.close();
   });
 
-  test('[COLL-2] a list works offline after a reopening', async () => {
+  test('a list works offline after a reopening', async () => {
     const path = join(folder(), 'node.sqlite');
     await expectOfflineList(() => new SqliteStorage(path, openSqlite));
   });
 
-  test('[HOST-9] soon after a write, the file alone has it', async () => {
+  test('soon after a write, the file alone has it', async () => {
     const [path, copy] = [join(folder(), 'node.sqlite'), join(folder(), 'copy.sqlite')];
     const storage = new SqliteStorage(path, openSqlite);
     await storage.open(() => undefined);

@@ -12,7 +12,7 @@ import { prepareTables } from './sqlite-tables.ts';
 /** Milliseconds that another process gets to close the file, as when a service is started again. */
 const busyMs = 1000;
 
-/** This long after a commit, it is moved from SQLite's log into the file itself. The file alone is then a whole copy ([HOST-9]). */
+/** This long after a commit, it is moved from SQLite's log into the file itself. The file alone is then a whole copy. */
 const checkpointMs = 1000;
 /** The same for a keeper, whose file mostly closes sooner. That moves the commits too. */
 const sharedCheckpointMs = 15_000;

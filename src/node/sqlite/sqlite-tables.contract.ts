@@ -71,7 +71,7 @@ export function tableTests(): void {
     expect(readFileSync(path, 'latin1')).not.toContain('private');
   });
 
-  test('[BLOB-6] chunks leave a tenth of the limit to other values', async () => {
+  test('chunks leave a tenth of the limit to other values', async () => {
     const storage = await opened(2_000_000);
     const write = (key: string, bytes: number) =>
       storage.write({

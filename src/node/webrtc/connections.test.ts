@@ -33,7 +33,7 @@ async function endWith(port: number) {
   return { make, sockets, self: gate.self };
 }
 
-test('[HOST-20] of two ends with one port each, the responder takes a free port, and after a failure the initiator', async () => {
+test('of two ends with one port each, the responder takes a free port, and after a failure the initiator', async () => {
   const [initiator, responder] = [await endWith(20_311), await endWith(20_312)];
 
   /** Resolves when the connection is open. If it is blocked, no candidate passes, and it resolves with the answer. */
@@ -75,7 +75,7 @@ test('[HOST-20] of two ends with one port each, the responder takes a free port,
   expect(responder.sockets).toEqual(['free', 'shared', 'free']);
 });
 
-test('[HOST-21] candidates that the library reports early follow the offer, with the public one', async () => {
+test('candidates that the library reports early follow the offer, with the public one', async () => {
   const natives = await nativesOf(new URL('http://127.0.0.1/'), { udpHost: '127.0.0.1', publicAddress: '203.0.113.7' });
   class Late extends webRtc.RTCPeerConnection {
     override async setLocalDescription(description?: RTCLocalSessionDescriptionInit): Promise<void> {

@@ -2,7 +2,7 @@
  * The connections of a node outside of a browser: those of a tab, fitted to libdatachannel and to the node's network.
  *
  * With a single UDP port, all connections share one socket, and libjuice tells them apart by the remote address. Two such processes
- * could have only one connection between them. The invariant: at most one end of a connection uses a shared socket ([HOST-20]).
+ * could have only one connection between them. The invariant: at most one end of a connection uses a shared socket.
  * The responder gives way and takes a free port. If that attempt fails, the initiator gives way in the next one.
  */
 

@@ -1,4 +1,4 @@
-/** The configuration of a connection, as libdatachannel can use it ([HOST-20]). */
+/** The configuration of a connection, as libdatachannel can use it. */
 import { isIPv6 } from 'node:net';
 import { parseIceUrl } from '../../wire/signaling/ice-url.ts';
 
@@ -75,7 +75,7 @@ export function nodeIceConfig(
 /** The usual priority of a server-reflexive candidate (RFC 8445, section 5.1.2). */
 const reflexivePriority = 100 * 2 ** 24 + 65_535 * 2 ** 8 + 255;
 
-/** The candidate that a STUN server would give for this host candidate ([HOST-21]). Undefined for any other candidate. */
+/** The candidate that a STUN server would give for this host candidate. Undefined for any other candidate. */
 export function publicCandidateOf(candidate: string, publicAddress: string | undefined): string | undefined {
   const [, port] = /^candidate:\S+ 1 udp \d+ \S+ (\d+) typ host/i.exec(candidate) ?? [];
   if (publicAddress === undefined || port === undefined) return undefined;

@@ -18,7 +18,7 @@ async function stunServer(address?: string): Promise<RTCIceServer> {
 
 const turn = { urls: 'turn:127.0.0.1', username: 'u', credential: 'c' };
 
-test('[HOST-21] of several STUN servers, a connection gets the one that reports a public address', async () => {
+test('of several STUN servers, a connection gets the one that reports a public address', async () => {
   const servers = [
     await stunServer(),
     await stunServer('10.0.0.5'),
@@ -28,12 +28,12 @@ test('[HOST-21] of several STUN servers, a connection gets the one that reports 
   expect(await new StunChoice().narrow([...servers, turn])).toEqual([servers[2], turn]);
 });
 
-test('[HOST-21] a server that reports a private address is better than a dead one', async () => {
+test('a server that reports a private address is better than a dead one', async () => {
   const servers = [await stunServer(), await stunServer('10.0.0.5'), await stunServer()];
   expect(await new StunChoice().narrow(servers)).toEqual([servers[1]]);
 });
 
-test('[HOST-21] if no server answers, the connection still gets one', async () => {
+test('if no server answers, the connection still gets one', async () => {
   const servers = [await stunServer(), await stunServer()];
   expect(await new StunChoice().narrow(servers)).toEqual([expect.toBeOneOf(servers)]);
 });

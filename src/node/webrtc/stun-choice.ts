@@ -1,5 +1,5 @@
 /**
- * Chooses the STUN server of a connection ([HOST-21]). libdatachannel asks only one, which it picks at random. So the node first
+ * Chooses the STUN server of a connection. libdatachannel asks only one, which it picks at random. So the node first
  * asks all of them itself, and passes on one that answers.
  */
 import { randomBytes } from 'node:crypto';

@@ -1,4 +1,4 @@
-/** Follows the changes of an open page's address, and keeps the invitations of a logout out of it ([INV-6], [INV-7]). */
+/** Follows the changes of an open page's address, and keeps the invitations of a logout out of it. */
 import { noteFollowed } from '../../api/followed-link.ts';
 import { replaceAddress } from './address.ts';
 import { roomOfLink } from './invitation.ts';

@@ -1,5 +1,5 @@
 /**
- * The invitations of all rooms that a page has opened in this browser ([INV-4]).
+ * The invitations of all rooms that a page has opened in this browser.
  *
  *   localStorage   NAME                              the link of the room for the page's plain address
  *                  tabring/made/NAME                 the link of the last room that this browser has made

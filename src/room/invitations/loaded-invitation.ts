@@ -1,5 +1,5 @@
 /**
- * The invitation with which the page was loaded ([INV-6]). A router may remove the hash before the page opens its room, as Nuxt does while
+ * The invitation with which the page was loaded. A router may remove the hash before the page opens its room, as Nuxt does while
  * it hydrates. So this module notes the hash when it is imported.
  *
  * The invariant: the hash counts only if the user has just followed it, and only until the page has dealt with it. So it undoes no logout
@@ -37,7 +37,7 @@ function loadedNow(): LoadedAddress {
   const hash = globalThis.location?.hash ?? '';
   const isNoted = hash !== '' && takeFollowed() === hash;
   const isFollowed = entry?.type === 'navigate' || isNoted;
-  // Neither can wait for `pageInvitation`: the page may first show its login, and reload ([INV-7]).
+  // Neither can wait for `pageInvitation`: the page may first show its login, and reload.
   if (isFollowed) removeMark(roomOfLink(hash));
   watchLinks();
   return {

@@ -1,5 +1,5 @@
 /**
- * The invitations from which this browser has logged out ([INV-7]). The history of its tabs still has them, so each gets a mark in
+ * The invitations from which this browser has logged out. The history of its tabs still has them, so each gets a mark in
  * `localStorage`. A mark is named by the invitation's checksum, which admits nobody.
  *
  * The invariant: a mark stays until the user follows that invitation again, or agrees to open it (reloaded.ts).

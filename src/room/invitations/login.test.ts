@@ -12,7 +12,7 @@ test.each([
   ['/?lang=de&tabring-login=1', '?lang=de'],
   ['/?tabring-login=direct&lang=de', '?lang=de'],
   ['/#_=_', ''],
-])('[SIG-41] a login sees no secret, and its return to %s leads to the same room', (returned, search) => {
+])('a login sees no secret, and its return to %s leads to the same room', (returned, search) => {
   const notes = new Map<string, string>();
   vi.stubGlobal('sessionStorage', {
     getItem: notes.get.bind(notes),
@@ -32,7 +32,7 @@ test.each([
   ]);
 });
 
-test('[SIG-41] a page with its own router keeps its hash, which may be its only invitation', async () => {
+test('a page with its own router keeps its hash, which may be its only invitation', async () => {
   vi.resetModules();
   vi.stubGlobal('sessionStorage', { setItem: () => undefined });
   show('/#/r/kitchen');

@@ -1,4 +1,4 @@
-/** The way to a proxy's login, and back to the room ([SIG-41]). */
+/** The way to a proxy's login, and back to the room. */
 import { replaceAddress } from './address.ts';
 
 /** The page's service worker asks the server for an address with this parameter. */

@@ -48,7 +48,7 @@ function visit(hash: string, options?: PageInvitationOptions) {
 
 const knownSecrets = () => new Set(new Keyring('board').all().map(({ secret }) => secret));
 
-test('[INV-2] the maker of a room is not invited after a reload, and another browser is', () => {
+test('the maker of a room is not invited after a reload, and another browser is', () => {
   const { room, secret, invited } = visit('');
   expect([room, invited]).toEqual(['~board', false]);
   expect(address.href).toBe(formatInvitation({ room, secret }, 'https://a.example/app/?lang=de'));
@@ -62,7 +62,7 @@ test.each([
   ['https://a.example//app/?lang=de', 'https://a.example//app/?lang=de'],
   ['https://a.example/app/', 'https://cdn.example/'],
   ['https://ada:word@a.example/app/', 'https://ada:word@a.example/app/'],
-])('[INV-2] [SIG-41] the page %s with the base %s keeps its address', (page, base) => {
+])('the page %s with the base %s keeps its address', (page, base) => {
   const shown = new URL(page);
   shown.searchParams.append('tabring-login', '1');
   const document = { URL: shown.href };
@@ -76,7 +76,7 @@ test.each([
   expect(document.URL).toBe(formatInvitation(invitation, page));
 });
 
-test.each(['', '#/', '#settings'])('[INV-2] the hash %j leads to the last room, with its newest secret', (hash) => {
+test.each(['', '#/', '#settings'])('the hash %j leads to the last room, with its newest secret', (hash) => {
   const secret = createSealedSecret();
   visit('').onSecret(secret);
   expect(address.hash).toContain(secret);
@@ -91,14 +91,14 @@ test.each([
   ['small letters', formatInvitation(createInvitation('board')).toLowerCase()],
   ['capital letters', formatInvitation(createInvitation('board')).toUpperCase()],
   ["a keeper's secret", `#/r/~board?s=${keeperSecretOf(createSealedSecret())}`],
-])('[INV-2] a link with %s opens no room, and changes nothing', (_, hash) => {
+])('a link with %s opens no room, and changes nothing', (_, hash) => {
   visit('');
   const before = new Map(items);
   expect(() => visit(hash)).toThrow(InvitationError);
   expect(items).toEqual(before);
 });
 
-test('[KEEP-36] a recovery link turns an earlier invitation of this browser into the current one', () => {
+test('a recovery link turns an earlier invitation of this browser into the current one', () => {
   const { room, secret = '' } = visit('');
   visit('', { newRoom: true });
   const current = withNextEpoch(withNextEpoch(secret));
@@ -106,7 +106,7 @@ test('[KEEP-36] a recovery link turns an earlier invitation of this browser into
   expect(pageLink('board')).toContain(current);
 });
 
-test('[INV-2] a damaged link of a known room opens that room', () => {
+test('a damaged link of a known room opens that room', () => {
   const { secret } = visit('');
   const { hash } = address;
   visit('', { newRoom: true });
@@ -116,7 +116,7 @@ test('[INV-2] a damaged link of a known room opens that room', () => {
   }
 });
 
-test('[INV-2] an address without the secret leads to its room, and only in this browser', () => {
+test('an address without the secret leads to its room, and only in this browser', () => {
   const hidden = { secretInAddress: false };
   const made = createInvitation('board');
   const { onSecret } = visit(formatInvitation(made), hidden);
@@ -132,14 +132,14 @@ test('[INV-2] an address without the secret leads to its room, and only in this 
   expect(() => visit(hash, hidden)).toThrow(InvitationError);
 });
 
-test('[INV-2] a browser without storage makes a room, and keeps its secret in the address', () => {
+test('a browser without storage makes a room, and keeps its secret in the address', () => {
   vi.stubGlobal('localStorage', undefined);
   const { invited, secret } = visit('', { secretInAddress: false });
   expect(invited).toBe(false);
   expect(address.hash).toContain(secret);
 });
 
-test('[INV-4] further rooms replace no secret, also none that an earlier build has stored', () => {
+test('further rooms replace no secret, also none that an earlier build has stored', () => {
   const [made, last, invited] = [createSealedSecret(), createSecret(), createSealedSecret()];
   items.set('tabring/made/board', `#/r/~board?s=${made}`).set('board', `#/r/~board?s=${last}`);
   visit(`#/r/~board?s=${invited}`);
@@ -160,7 +160,7 @@ test.each<[PageInvitationOptions, string[]]>([
   [{ sealed: false }, ['secret', 'sealed']],
   [{ atLeast: 'open' }, ['open', 'secret', 'sealed']],
   [{ sealed: true, atLeast: 'open' }, ['open', 'secret', 'sealed']],
-])('[INV-5] with %j, a page writes only into %j rooms, linked or remembered', (options, writable) => {
+])('with %j, a page writes only into %j rooms, linked or remembered', (options, writable) => {
   for (const [kind, link] of Object.entries(links)) {
     expect(!visit(link, options).readOnly).toBe(writable.includes(kind));
     items.set('board', link);
@@ -169,7 +169,7 @@ test.each<[PageInvitationOptions, string[]]>([
   }
 });
 
-test("[INV-5] the link of a less protected room does not take the page's plain address", () => {
+test("the link of a less protected room does not take the page's plain address", () => {
   const options = { sealed: true };
   visit(links.open, options);
   const { secret, readOnly } = visit('', options);
@@ -178,19 +178,19 @@ test("[INV-5] the link of a less protected room does not take the page's plain a
   expect(visit('', options).secret).toBe(secret);
 });
 
-test('[INV-5] by default, the link of a public room does not make the page public', () => {
+test('by default, the link of a public room does not make the page public', () => {
   const { secret } = visit('');
   expect(visit(links.open).readOnly).toBe(true);
   inTab();
   expect(visit('')).toMatchObject({ secret });
 });
 
-test('[INV-5] a page cannot demand more than its own rooms have', () => {
+test('a page cannot demand more than its own rooms have', () => {
   expect(() => visit('', { sealed: false, atLeast: 'sealed' })).toThrow('atLeast must be one of open, secret');
 });
 
 test.each(Object.entries(links))(
-  '[INV-2] a tab stays in its %s room at a link within the page, until that is erased',
+  'a tab stays in its %s room at a link within the page, until that is erased',
   (_, link) => {
     const session = inTab();
     visit(link, { sealed: true });
@@ -211,7 +211,7 @@ test.each(Object.entries(links))(
   },
 );
 
-test('[INV-2] the new secret of a room that the tab has left does not bring the tab back', () => {
+test('the new secret of a room that the tab has left does not bring the tab back', () => {
   const { onSecret } = visit('');
   const { secret } = visit('', { newRoom: true });
   const successor = createSealedSecret();
@@ -242,7 +242,7 @@ async function load(hash: string, { type = 'navigate', reported = hash } = {}) {
 const nobody = { user: false, console: 0 };
 const both = { user: true, console: 1 };
 
-test.each(['', '#/', '#/login'])('[INV-6] the invitation of a page counts after a router has set %j', async (hash) => {
+test.each(['', '#/', '#/login'])('the invitation of a page counts after a router has set %j', async (hash) => {
   visit('');
   const { room, secret } = createInvitation('board');
   const { enter, told } = await load(formatInvitation({ room, secret }));
@@ -252,7 +252,7 @@ test.each(['', '#/', '#/login'])('[INV-6] the invitation of a page counts after 
   expect(told()).toEqual(nobody);
 });
 
-test("[INV-6] a guest's private notes do not open in the room of the invitation, and the guest is told", async () => {
+test("a guest's private notes do not open in the room of the invitation, and the guest is told", async () => {
   address.hash = '';
   const { secret } = pageInvitation('notes');
   const { enter, told } = await load(links.sealed);
@@ -260,7 +260,7 @@ test("[INV-6] a guest's private notes do not open in the room of the invitation,
   expect(told()).toEqual(both);
 });
 
-test('[INV-6] a hash that only the navigation entry has opens no room, and the user is told', async () => {
+test('a hash that only the navigation entry has opens no room, and the user is told', async () => {
   const { secret } = visit('');
   inTab();
   const { enter, told } = await load('', { reported: links.sealed });
@@ -268,7 +268,7 @@ test('[INV-6] a hash that only the navigation entry has opens no room, and the u
   expect(told()).toEqual(both);
 });
 
-test('[INV-6] a room in the address comes before the invitation with which the page was loaded', async () => {
+test('a room in the address comes before the invitation with which the page was loaded', async () => {
   const { enter } = await load(links.sealed);
   address.hash = links.secret;
   expect(links.secret).toContain(enter('board').secret);
@@ -276,7 +276,7 @@ test('[INV-6] a room in the address comes before the invitation with which the p
   expect(links.secret).toContain(enter('board').secret);
 });
 
-test.each([true, false])('[INV-6] a new room replaces that invitation, opened before: %s', async (wasOpened) => {
+test.each([true, false])('a new room replaces that invitation, opened before: %s', async (wasOpened) => {
   const { enter } = await load(links.sealed);
   if (wasOpened) enter('board');
   const { secret } = enter('board', { newRoom: true });
@@ -285,7 +285,7 @@ test.each([true, false])('[INV-6] a new room replaces that invitation, opened be
   expect(enter('board').secret).toBe(secret);
 });
 
-test.each([true, false])('[INV-6] a logout ends that invitation, opened before: %s', async (wasOpened) => {
+test.each([true, false])('a logout ends that invitation, opened before: %s', async (wasOpened) => {
   const { room, secret = '' } = createInvitation('board');
   const { enter, forgetRoom } = await load(formatInvitation({ room, secret }));
   if (wasOpened) enter('board');
@@ -306,7 +306,7 @@ async function changeAfterLogout(event: { hashChange: boolean; navigationType: s
   return { isOpened: page.enter('board').secret === secret, ...page.told() };
 }
 
-test('[INV-7] an invitation that is followed within a login page opens its room again', async () => {
+test('an invitation that is followed within a login page opens its room again', async () => {
   expect(await changeAfterLogout({ hashChange: true, navigationType: 'push' })).toEqual({ isOpened: true, ...nobody });
 });
 
@@ -314,14 +314,14 @@ test.each([
   { hashChange: true, navigationType: 'traverse' },
   { hashChange: false, navigationType: 'push' },
   { hashChange: false, navigationType: 'replace' },
-])('[INV-7] the user is told if Back or a router brings the invitation of a logout: %j', async (event) => {
+])('the user is told if Back or a router brings the invitation of a logout: %j', async (event) => {
   expect(await changeAfterLogout(event)).toEqual({ isOpened: false, ...both });
 });
 
 test.each([
   ['a login page has set it before the import', '', both],
   ['the reload has brought it', links.sealed, nobody],
-])('[INV-7] who is told of the invitation of a logout if %s', async (_, reported, expected) => {
+])('who is told of the invitation of a logout if %s', async (_, reported, expected) => {
   const { room, secret = '' } = visit(links.sealed);
   markLoggedOut({ room, secret });
   const { enter, told } = await load(links.sealed, { type: 'reload', reported });
@@ -330,7 +330,7 @@ test.each([
   expect(told()).toEqual(expected);
 });
 
-test('[INV-7] the user is told if a router removes the invitation of a logout before the import, and puts it back', async () => {
+test('the user is told if a router removes the invitation of a logout before the import, and puts it back', async () => {
   const { room, secret = '' } = visit(links.sealed);
   markLoggedOut({ room, secret });
   const { enter, told } = await load('', { reported: links.sealed });
@@ -353,22 +353,22 @@ async function loadAfterLogout(type: string, answer: boolean) {
   return { isOpened: enter('board').secret === secret, questions: confirm.mock.calls.length };
 }
 
-test.each([true, false])('[INV-8] after a reload the user is asked, and says %s', async (answer) => {
+test.each([true, false])('after a reload the user is asked, and says %s', async (answer) => {
   expect(await loadAfterLogout('reload', answer)).toEqual({ isOpened: answer, questions: 1 });
 });
 
-test('[INV-7] Back opens no room and asks nothing, even in a tab without its storage', async () => {
+test('Back opens no room and asks nothing, even in a tab without its storage', async () => {
   expect(await loadAfterLogout('back_forward', true)).toEqual({ isOpened: false, questions: 0 });
 });
 
-test('[INV-6] a damaged invitation that a router has removed is refused until the page removes it', async () => {
+test('a damaged invitation that a router has removed is refused until the page removes it', async () => {
   const { enter } = await load('#/r/~board?s=abc');
   for (const call of [1, 2]) expect(() => enter('board'), `call ${call}`).toThrow('cut short');
   address.hash = '';
   expect(enter('board').invited).toBe(false);
 });
 
-test('[INV-6] an invitation that the page has read and removed is not opened, and the console says so once', async () => {
+test('an invitation that the page has read and removed is not opened, and the console says so once', async () => {
   const { enter, readInvitation, told } = await load(links.sealed);
   const { secret } = readInvitation(`https://a.example/${links.sealed}`);
   for (const call of [1, 2]) expect(enter('board').secret, `call ${call}`).not.toBe(secret);
@@ -380,7 +380,7 @@ test.each([
   ['back_forward', 'board of Ben'],
   ['reload', 'board'],
   ['back_forward', 'board'],
-])("[INV-6] after a %s, the next account, with the name %j, does not get the tab's last room", async (type, name) => {
+])("after a %s, the next account, with the name %j, does not get the tab's last room", async (type, name) => {
   const { secret } = visit('');
   if (name === 'board') {
     items.clear();
@@ -390,7 +390,7 @@ test.each([
   expect(enter(name).secret).not.toBe(secret);
 });
 
-test('[INV-6] an invitation that the user pastes into the address bar counts for one reload', async () => {
+test('an invitation that the user pastes into the address bar counts for one reload', async () => {
   const first = await load('');
   first.enter('board');
   first.window.dispatchEvent(Object.assign(new Event('hashchange'), { newURL: `https://a.example/${links.sealed}` }));
@@ -399,14 +399,14 @@ test('[INV-6] an invitation that the user pastes into the address bar counts for
   expect(links.sealed).not.toContain((await load(links.sealed, { type: 'reload' })).enter('board').secret);
 });
 
-test('[INV-6] [INV-5] a reload under a router stays in a less protected room', async () => {
+test('a reload under a router stays in a less protected room', async () => {
   visit(links.open);
   const { enter, told } = await load(address.hash, { type: 'reload' });
   expect(enter('board')).toMatchObject({ room: 'board', readOnly: true });
   expect(told()).toEqual(nobody);
 });
 
-test('[INV-6] [SIG-41] an invitation comes before the room of a login that the user has abandoned', async () => {
+test('an invitation comes before the room of a login that the user has abandoned', async () => {
   const session = inTab();
   visit('');
   session.set('tabring/before-login', address.hash);

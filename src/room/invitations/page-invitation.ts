@@ -1,6 +1,6 @@
 /**
- * The room of a page, by its address or its tab ([INV-2]). The invariants: a reload leads to the same room with its newest secret, and the page
- * writes into no room that is less protected than it has asked for ([INV-5]).
+ * The room of a page, by its address or its tab. The invariants: a reload leads to the same room with its newest secret, and the page
+ * writes into no room that is less protected than it has asked for.
  */
 
 import { noteFailure } from '../../api/failed-opening.ts';
@@ -136,7 +136,7 @@ export function pageLink(name: string): string {
   return formatInvitation(room, location.href);
 }
 
-/** A less protected room lasts through a reload and a link within the page, but does not take the page's plain address ([INV-5]). */
+/** A less protected room lasts through a reload and a link within the page, but does not take the page's plain address. */
 function remembered(
   keyring: Keyring,
   isWritable: (room: RoomOfLink) => boolean,
@@ -153,7 +153,7 @@ function writableBy({ sealed, atLeast = sealed ? 'sealed' : 'secret' }: PageInvi
   return (room: RoomOfLink): boolean => protections.indexOf(protectionOf(room)) >= protections.indexOf(atLeast);
 }
 
-/** A keeper's secret has the room's epoch, and each earlier invitation has its root ([KEEP-36]). The latest one reads the most. */
+/** A keeper's secret has the room's epoch, and each earlier invitation has its root. The latest one reads the most. */
 function recovered(keyring: Keyring, { room, secret: admission = '' }: RoomOfLink): RoomOfLink {
   const secrets = keyring.all().flatMap((known) => (known.room === room && known.secret) || []);
   for (const earlier of secrets.sort(byReach)) {

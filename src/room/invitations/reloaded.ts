@@ -1,5 +1,5 @@
 /**
- * A reload with the invitation of a logout in the address ([INV-8]). The user may have followed it to a login page, which has reloaded. Or
+ * A reload with the invitation of a logout in the address. The user may have followed it to a login page, which has reloaded. Or
  * the tab's history has kept it from the previous account. A page cannot tell these apart.
  *
  * The invariant: only the user's answer ends the logout.

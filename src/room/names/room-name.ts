@@ -1,4 +1,4 @@
-/** The name that the members of a room share ([NAME-1]). The invariant: only `set` writes into the room. */
+/** The name that the members of a room share. The invariant: only `set` writes into the room. */
 import type { Store } from '../../api/api.ts';
 import type { KeyChange } from '../../api/prefix-changes.ts';
 import { roomKeys } from '../../api/room-keys.ts';

@@ -1,4 +1,4 @@
-/** The name of this device's user ([NAME-4]). */
+/** The name of this device's user. */
 import { Subscribers } from '../../async/subscribers.ts';
 import type { LiveName } from './api.ts';
 import { checkName } from './name-length.ts';

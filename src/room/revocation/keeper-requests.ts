@@ -20,7 +20,7 @@ export class KeeperRequests {
   /** Whether the keeper could not store the latest succession on this socket. The old secret is then still valid ([RETRY-8]). */
   hasRefusedSecret = false;
   keepsSnapshots = false;
-  /** Whether the server has said that only another account may replace the secret ([KEEP-83]). */
+  /** Whether the server has said that only another account may replace the secret. */
   isGuest = false;
   /** The room's lineage at the keeper. It is another object after each welcome, and when the keeper has taken the room. */
   lineage: Lineage = {};

@@ -1,4 +1,4 @@
-/** The option `keep` with its default ([SEAL-10]). A keeper can read neither the names nor the values of a room that hides its names. */
+/** The option `keep` with its default. A keeper can read neither the names nor the values of a room that hides its names. */
 import type { StoreOptions } from '../../api/api.ts';
 import { partsOf } from '../secret/sealed-secret.ts';
 

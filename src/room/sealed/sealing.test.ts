@@ -147,7 +147,7 @@ test('[SEAL-4] a later secret reads what an earlier one has written offline', as
   expect((await within(later.get('cart'))).values).toEqual([[text]]);
 });
 
-describe('[SEAL-5] a value that does not decrypt', () => {
+describe('a value that does not decrypt', () => {
   /** The stranger has no secret, so it writes plaintext, as a faulty keeper might. */
   async function withBadItem() {
     const { hub, a } = await ring(1, { secret });

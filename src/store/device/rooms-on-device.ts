@@ -1,4 +1,4 @@
-/** The rooms of this browser profile, whether or not a store has them open ([ID-9], [ID-10]). */
+/** The rooms of this browser profile, whether or not a store has them open. */
 import type { StoreOptions } from '../../api/api.ts';
 import { UnsupportedError } from '../../api/errors.ts';
 import { checkFlag, checkNames, isObject, optionOf } from '../../api/options.ts';

@@ -53,7 +53,7 @@ async function firstLive(watch: AsyncIterable<PrefixChanges<CartItems>>): Promis
   return found.sort();
 }
 
-describe('[SEAL-7] applications see plain names', () => {
+describe('applications see plain names', () => {
   test('in the keys of each prefix, in their order', async () => {
     const { b, disks } = await filled();
     for (const prefix of prefixes)

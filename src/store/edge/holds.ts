@@ -1,5 +1,5 @@
 /**
- * Holds and releases prefixes by their stored names ([SEAL-7]). Several prefixes can have one stored prefix, such as `a/x` and `a/y`. So each
+ * Holds and releases prefixes by their stored names. Several prefixes can have one stored prefix, such as `a/x` and `a/y`. So each
  * also gets a *marker*: a hold within the stored prefix that covers no key. The node remembers it like any other. A watch leaves one only if
  * its prefix is cut back, so that ordinary lists cost nothing.
  *

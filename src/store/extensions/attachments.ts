@@ -13,7 +13,7 @@ import type { SnapshotPort } from './snapshot-port.ts';
 
 export type Condition = Pick<NodeView, 'keys' | 'alarms'>;
 
-/** For a caller that cannot wait for ever for `leave()` ([HOST-32]). */
+/** For a caller that cannot wait for ever for `leave()`. */
 export interface Leaving {
   /** The number of keys that the node has to hand over, also deleted ones. */
   entries(): number;
@@ -25,7 +25,7 @@ export interface Leaving {
   stay(): Promise<void>;
 }
 
-/** For a list that this device opens for the first time ([COLL-36]). */
+/** For a list that this device opens for the first time. */
 interface FirstLoad {
   /** Whether this device has once loaded the prefix's keys ([HOLD-21]). It may become true a moment before a watch yields them. */
   hasCopyOf(prefix: string): boolean;
@@ -47,10 +47,10 @@ export interface Attachments extends FirstLoad {
   /** As in `view()`, without the work for all else. */
   condition(): Condition;
   unsynced(): UnsyncedKeys;
-  /** A receipt for the known copies of a key that this node stores ([COLL-32]). */
+  /** A receipt for the known copies of a key that this node stores. */
   receiptOfStored(key: string): Omit<Receipt, 'context'>;
   writes(): Writes;
-  /** A store that components share stays open until the returned function is called ([BIND-1]). */
+  /** A store that components share stays open until the returned function is called. */
   keepOpen(): () => void;
   files(): FilePort;
   snapshots(): SnapshotPort;
@@ -60,7 +60,7 @@ export interface Attachments extends FirstLoad {
   /** Each collection is in this set while it is open. */
   collections(): Set<OpenCollection>;
   deleteListeners(): Set<DeleteListener>;
-  /** Calls `end` after the flushes ([COLL-12]): at once if none has anything to wait for. */
+  /** Calls `end` after the flushes: at once if none has anything to wait for. */
   flushThen(end: () => Promise<void>): Promise<void>;
   leaving(): Leaving;
 }

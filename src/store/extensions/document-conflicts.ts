@@ -1,4 +1,4 @@
-/** The providers of a store list their conflicts here, for the badge and the room's menu ([BACK-11]). */
+/** The providers of a store list their conflicts here, for the badge and the room's menu. */
 
 interface DocumentConflict {
   text(): string;

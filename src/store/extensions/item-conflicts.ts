@@ -1,4 +1,4 @@
-/** The open collections of a store list their conflicts here, for the badge and the inspector ([COLL-46]). */
+/** The open collections of a store list their conflicts here, for the badge and the inspector. */
 import type { ItemConflict, OpenCollection } from './open-collection.ts';
 
 /** It dispatches `change` when a collection opens or closes, and when the conflicts of one change. */

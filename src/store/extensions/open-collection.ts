@@ -32,7 +32,7 @@ export interface OpenCollection {
   readonly prefix: string;
   /** Aborts when the collection has closed. */
   readonly ended: AbortSignal;
-  /** False if it allows overlapping prefixes, or is only finishing its edits ([COLL-23]). */
+  /** False if it allows overlapping prefixes, or is only finishing its edits. */
   refusesOverlaps(): boolean;
   snapshot(): {
     readonly items: ReadonlyMap<string, unknown>;

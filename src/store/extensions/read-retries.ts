@@ -1,5 +1,5 @@
 /**
- * The waits between the attempts to read something that no node within reach has, or that cannot be decoded ([RETRY-3]).
+ * The waits between the attempts to read something that no node within reach has, or that cannot be decoded.
  * The invariant: an event during an attempt ends the next wait, so none is missed.
  */
 import type { NodeId, Store } from '../../api/api.ts';

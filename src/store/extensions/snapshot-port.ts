@@ -1,4 +1,4 @@
-/** The functions that a store provides to both ends of the transfer of a snapshot ([DAY-4]). */
+/** The functions that a store provides to both ends of the transfer of a snapshot. */
 import type { TransportPort } from '../../api/ports.ts';
 import { jsonBytes } from '../../core/basics/utf8.ts';
 import type { NodeId } from '../../core/ids.ts';

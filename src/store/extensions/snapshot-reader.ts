@@ -1,4 +1,4 @@
-/** Asks the keeper about snapshots ([DAY-4]). One answer is under way at a time, and takes about half a second to transfer. */
+/** Asks the keeper about snapshots. One answer is under way at a time, and takes about half a second to transfer. */
 import { KeepError } from '../../api/errors.ts';
 import { abortable } from '../../async/abortable.ts';
 import { sleep } from '../../async/sleep.ts';

@@ -1,6 +1,6 @@
 /**
  * How a Lit controller reads its source. A `StoreController` stays the same object when its store or room changes, so Lit does not update
- * an element that has got it as a property. The reader does ([BIND-11]).
+ * an element that has got it as a property. The reader does.
  */
 import type { StoreOpening, StoreSource } from './store-source.ts';
 

@@ -1,4 +1,4 @@
-/** A hook or a controller takes either a store or an opening, which also names the room ([BIND-11]). */
+/** A hook or a controller takes either a store or an opening, which also names the room. */
 
 /** The result of `useStore`, or a `StoreController`. */
 export interface StoreOpening<S> {

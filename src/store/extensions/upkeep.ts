@@ -1,4 +1,4 @@
-/** The writes that Tabring makes of its own accord. They never make the page ask before it closes ([SYNC-16]). */
+/** The writes that Tabring makes of its own accord. They never make the page ask before it closes. */
 import type { ByteStore, Store } from '../../api/api.ts';
 import { attachmentsOf } from '../internals.ts';
 

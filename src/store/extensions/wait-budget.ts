@@ -1,4 +1,4 @@
-/** Lets several waits share one time limit. Waits that overlap use it up only once ([COLL-36]). */
+/** Lets several waits share one time limit. Waits that overlap use it up only once. */
 import type { Driver } from '../../runtime/driver.ts';
 
 export class WaitBudget {

@@ -30,7 +30,7 @@ function asking() {
   return { room, care };
 }
 
-test('[SYNC-9] the refusal of a replaced secret lasts until the store has another one', async () => {
+test('the refusal of a replaced secret lasts until the store has another one', async () => {
   const { room, care } = asking();
   await setImmediate();
   care.look();
@@ -42,7 +42,7 @@ test('[SYNC-9] the refusal of a replaced secret lasts until the store has anothe
   expect(room.askedWith).toEqual(['old', 'new']);
 });
 
-test('[SYNC-9] a late refusal of the previous secret is not reported', async () => {
+test('a late refusal of the previous secret is not reported', async () => {
   const { room, care } = asking();
   await Promise.resolve();
   room.secret = 'new';

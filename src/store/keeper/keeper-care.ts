@@ -1,6 +1,6 @@
 /**
  * Looks after the room's keeper while a store is open. With `openStore({ keep })`, it asks the server to keep the room, at each
- * connection and until that succeeds ([SYNC-8]). If unsynced keys do not reach a keeper, it asks why ([SYNC-9]).
+ * connection and until that succeeds ([SYNC-8]). If unsynced keys do not reach a keeper, it asks why.
  *
  * The invariant: without `keep`, it asks only a keeper that is linked, so it never makes a server keep a room.
  */

@@ -1,4 +1,4 @@
-/** The space of a room at its keeper ([BLOB-16]). */
+/** The space of a room at its keeper. */
 
 import type { Store } from '../../api/api.ts';
 import { checkNames } from '../../api/options.ts';

@@ -5,7 +5,7 @@ import { AlarmTimes } from './alarm-times.ts';
 const hour = 3_600_000;
 const alarm = (code: AlarmCode, since: number) => ({ code, message: code, since });
 
-test('[MON-1] an alarm keeps its wall time, though the machine sleeps', () => {
+test('an alarm keeps its wall time, though the machine sleeps', () => {
   let wall = 1_800_000_000_000;
   let clock = 1000;
   const times = new AlarmTimes(() => wall - clock);
@@ -22,7 +22,7 @@ test('[MON-1] an alarm keeps its wall time, though the machine sleeps', () => {
   }
 });
 
-test('[MON-1] an alarm that is raised again has a new beginning', () => {
+test('an alarm that is raised again has a new beginning', () => {
   let wall = 5000;
   const times = new AlarmTimes(() => wall);
   expect(times.onWall([alarm('isolated', 0)])).toEqual([alarm('isolated', 5000)]);

@@ -1,5 +1,5 @@
 /**
- * The wall time at which each alarm began ([MON-1]). A node's clock stands still while the machine sleeps, so its distance to the wall
+ * The wall time at which each alarm began. A node's clock stands still while the machine sleeps, so its distance to the wall
  * clock changes. It is taken once for each alarm, when that is first seen. The invariant: the time of a lasting alarm does not change.
  */
 import type { Alarm } from '../../core/monitoring/alarms.ts';

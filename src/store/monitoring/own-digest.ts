@@ -1,4 +1,4 @@
-/** The answer of this node to a node that asks for its view ([MON-3]). */
+/** The answer of this node to a node that asks for its view. */
 import type { NodeView } from '../../api/api.ts';
 import type { NodeDigest } from '../../api/node-digest.ts';
 import type { TransportPort } from '../../api/ports.ts';

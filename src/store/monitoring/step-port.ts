@@ -1,4 +1,4 @@
-/** Lets the inspector follow the node's steps, from which it records the histories of keys ([INSP-14]). Without a reader, it does nothing. */
+/** Lets the inspector follow the node's steps, from which it records the histories of keys. Without a reader, it does nothing. */
 
 import type { Codec } from '../../api/api.ts';
 import { type KeyState, nothing } from '../../core/dynamo/version/state.ts';

@@ -1,5 +1,5 @@
 /**
- * A trace as an iterator ([MON-2]): at most 1,000 events wait for a slow
+ * A trace as an iterator: at most 1,000 events wait for a slow
  * reader, then the oldest are dropped. Each reader has its own copies.
  */
 import type { TraceEvent } from '../../api/trace.ts';

@@ -86,7 +86,7 @@ test('[VER-8] an inspection lists a bounded number of seen writes', () => {
   expect(replicaStateOf('k', { ...replica, seen: absurd, versions: [] }, raw).versions[0]?.apart).toHaveLength(1000);
 });
 
-test('[API-2] a get rejects if the codec refuses a value', () => {
+test('a get rejects if the codec refuses a value', () => {
   const broken = {
     encode: raw.encode,
     decode: (): Uint8Array => {
@@ -96,7 +96,7 @@ test('[API-2] a get rejects if the codec refuses a value', () => {
   expect(() => versionsOf('k', outcome(version(1, 1)), broken)).toThrow(DecodeError);
 });
 
-test('[API-1] a codec that returns promises is refused', () => {
+test('a codec that returns promises is refused', () => {
   const promising = { encode: raw.encode, decode: async (bytes: Uint8Array) => bytes } as unknown as typeof raw;
   expect(() => versionsOf('k', outcome(version(1, 1)), promising)).toThrow(DecodeError);
 });

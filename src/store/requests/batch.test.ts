@@ -5,7 +5,7 @@ import { type CartItems, ring, within } from '../store.fixture.ts';
 
 const entriesOf = (...keys: string[]) => keys.map((key): [string, CartItems] => [key, ['tea']]);
 
-test('[API-41] an awaited putMany writes each entry once, however often it is awaited', async () => {
+test('an awaited putMany writes each entry once, however often it is awaited', async () => {
   const { a } = await ring(1);
   const batch = a.putMany(entriesOf('a', 'b'));
   const [outcomes, again] = await within(Promise.all([batch, batch.finally(() => undefined)]));
@@ -14,7 +14,7 @@ test('[API-41] an awaited putMany writes each entry once, however often it is aw
   expect((await within(a.get('b'))).values).toEqual([['tea']]);
 });
 
-test('[API-41] it rejects with each failure, after it has written the other entries', async () => {
+test('it rejects with each failure, after it has written the other entries', async () => {
   const { a } = await ring(1);
   const error = await within(a.putMany(entriesOf('', 'a', '')).catch((error: unknown) => error));
   expect(error).toBeInstanceOf(AggregateError);
@@ -25,7 +25,7 @@ test('[API-41] it rejects with each failure, after it has written the other entr
   expect((await within(a.get('a'))).values).toEqual([['tea']]);
 });
 
-test('[API-41] it rejects with the reason of its signal', async () => {
+test('it rejects with the reason of its signal', async () => {
   const { a } = await ring(1);
   const reason = new Error('mine');
   await expect(within(Promise.resolve(a.putMany(entriesOf('a'), { signal: AbortSignal.abort(reason) })))).rejects.toBe(
@@ -33,7 +33,7 @@ test('[API-41] it rejects with the reason of its signal', async () => {
   );
 });
 
-test('[API-41] a loop over an awaited batch gets each outcome, also those that have failed', async () => {
+test('a loop over an awaited batch gets each outcome, also those that have failed', async () => {
   const { a } = await ring(1);
   const batch = a.putMany(entriesOf('a', '', 'b'));
   const failing = batch.catch((error: unknown) => error);
@@ -43,7 +43,7 @@ test('[API-41] a loop over an awaited batch gets each outcome, also those that h
   expect(await keysOf()).toEqual(['', 'a', 'b']);
 });
 
-test('[API-41] awaiting a batch that a loop has begun is refused, and takes no outcome from the loop', async () => {
+test('awaiting a batch that a loop has begun is refused, and takes no outcome from the loop', async () => {
   const { a } = await ring(1);
   const batch = a.putMany(entriesOf('a', '', 'b'));
   const looping = Array.fromAsync(batch);
@@ -51,7 +51,7 @@ test('[API-41] awaiting a batch that a loop has begun is refused, and takes no o
   expect(await within(looping)).toHaveLength(3);
 });
 
-test('[API-41] an awaited import names the line that has failed', async () => {
+test('an awaited import names the line that has failed', async () => {
   const { a } = await ring(1);
   const file = new Blob(['{"key":"a","value":[]}\n{"ke\n{"key":"b","value":[]}\n']);
   await expect(within(importRoom(a, file).then())).rejects.toThrow('The first, in line 2:');

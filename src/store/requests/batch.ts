@@ -1,4 +1,4 @@
-/** Lets a call that writes many keys be awaited, as well as looped over ([API-41]). The invariant: neither skips an entry or a failure of the other. */
+/** Lets a call that writes many keys be awaited, as well as looped over. The invariant: neither skips an entry or a failure of the other. */
 import { describeValue } from '../../api/options.ts';
 import type { Batch } from '../../api/request-options.ts';
 

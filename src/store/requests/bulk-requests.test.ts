@@ -63,7 +63,7 @@ async function all(
   return { told };
 }
 
-test('[API-5] each entry has its outcome, with its place, in the order in which they end', async () => {
+test('each entry has its outcome, with its place, in the order in which they end', async () => {
   const { many, answers, answer } = manyOf();
   const outcomes = all(outcomesOf(['a', 'b', 'c'], many));
   await quiet();
@@ -80,7 +80,7 @@ test('[API-5] each entry has its outcome, with its place, in the order in which 
   });
 });
 
-test('[API-5] nothing is taken before the iteration, and then only as outcomes are read', async () => {
+test('nothing is taken before the iteration, and then only as outcomes are read', async () => {
   const { many, answers, answer } = manyOf();
   const { source, entries } = million();
   const outcomes = outcomesOf(entries, many)[Symbol.asyncIterator]();
@@ -99,7 +99,7 @@ test('[API-5] nothing is taken before the iteration, and then only as outcomes a
   expect(source).toEqual({ taken: 511, ended: true });
 });
 
-test('[API-5] a full window is filled again a half at a time', async () => {
+test('a full window is filled again a half at a time', async () => {
   const { many, answers, answer } = manyOf();
   const outcomes = all(outcomesOf(million().entries, many));
   await full(answers);
@@ -111,7 +111,7 @@ test('[API-5] a full window is filled again a half at a time', async () => {
   expect([answers.has('767'), answers.has('768')]).toEqual([true, false]);
 });
 
-test('[API-5] without room for a request no entry is taken', async () => {
+test('without room for a request no entry is taken', async () => {
   let room: () => void = () => undefined;
   const wait = () =>
     new Promise<void>((resolve) => {
@@ -132,7 +132,7 @@ test('[API-5] without room for a request no entry is taken', async () => {
   expect(source.taken).toBe(0);
 });
 
-test('[API-5] an aborted signal ends the iteration, after the outcomes of all taken entries', async () => {
+test('an aborted signal ends the iteration, after the outcomes of all taken entries', async () => {
   const stop = new AbortController();
   const { many, answers, answer } = manyOf({ signals: [stop.signal] });
   const { source, entries } = million();
@@ -151,7 +151,7 @@ test('[API-5] an aborted signal ends the iteration, after the outcomes of all ta
   expect(await all(outcomesOf(['a'], { ...many, signals: [stop.signal] }))).toEqual({ told: [], error: 'enough' });
 });
 
-test('[API-5] a source that fails, or hangs, ends cleanly', async () => {
+test('a source that fails, or hangs, ends cleanly', async () => {
   const { many, answer } = manyOf();
   async function* failing(): AsyncGenerator<string> {
     yield 'a';
@@ -170,12 +170,12 @@ test('[API-5] a source that fails, or hangs, ends cleanly', async () => {
   expect(await hung).toEqual({ told: [], error: 'enough' });
 });
 
-test('[API-5] an iterator with invalid steps does not go on for ever', async () => {
+test('an iterator with invalid steps does not go on for ever', async () => {
   const nonsense = { [Symbol.iterator]: () => ({ next: () => 7 as never }) };
   expect(await all(outcomesOf(nonsense, manyOf().many))).toMatchObject({ told: [], error: expect.any(TypeError) });
 });
 
-test('[API-5] an invalid entry has an outcome, and stops no other', async () => {
+test('an invalid entry has an outcome, and stops no other', async () => {
   const { many, answer } = manyOf();
   const take: typeof many.take = (key) => {
     if (key === 'bad') throw new TypeError('no entry');
@@ -190,14 +190,14 @@ test('[API-5] an invalid entry has an outcome, and stops no other', async () => 
   ]);
 });
 
-test('[API-5] a text, or a source that cannot be iterated, is a TypeError at once', () => {
+test('a text, or a source that cannot be iterated, is a TypeError at once', () => {
   const { many } = manyOf();
   for (const source of [undefined, null, 7, 'abc', {}, () => 1, { [Symbol.iterator]: 1 }]) {
     expect(() => outcomesOf(source as never, many)).toThrow(TypeError);
   }
 });
 
-test('[API-5] a page has its turn even while all answers come from memory', async () => {
+test('a page has its turn even while all answers come from memory', async () => {
   vi.restoreAllMocks();
   const stop = new AbortController();
   const { many } = manyOf({ signals: [stop.signal], take: (key) => ({ key, request: async () => key }) });

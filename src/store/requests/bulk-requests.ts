@@ -1,5 +1,5 @@
 /**
- * Many requests of one kind, each with an outcome of its own ([API-5]). The invariant: an entry is taken from the source only
+ * Many requests of one kind, each with an outcome of its own. The invariant: an entry is taken from the source only
  * if there is room for its request, and for its outcome until the caller reads it. Each entry that was taken has one outcome.
  *
  *   source ─► room for one more ─► request ─► outcomes ─► caller

@@ -47,7 +47,7 @@ type Options = Partial<Given<CallOptions>> & {
   readonly isRestore?: boolean | undefined;
 };
 
-/** How often `update` reads and writes while owners refuse it for the siblings of other tabs ([VER-25]). */
+/** How often `update` reads and writes while owners refuse it for the siblings of other tabs. */
 const updateAttempts = 20;
 
 const readOnly =
@@ -229,7 +229,7 @@ export class KeyRequests {
     return receipt;
   }
 
-  /** One commit takes puts of up to `requestBytesMax` ([COLL-45]). */
+  /** One commit takes puts of up to `requestBytesMax`. */
   #sendTogether(puts: readonly EditPut[], isBulk: boolean): void {
     let sent = 0;
     try {
@@ -279,7 +279,7 @@ export class KeyRequests {
       });
   }
 
-  /** The calls that read a key before they write it run one at a time ([API-31]). One that is aborted while it waits never begins. */
+  /** The calls that read a key before they write it run one at a time. One that is aborted while it waits never begins. */
   async #readingFirst(
     key: string,
     kind: Call['kind'],

@@ -284,7 +284,7 @@ describe('a copy of a key', () => {
     expect((await within(b.get('same'))).values).toEqual([['same']]);
   });
 
-  test('[COPY-1] [API-1] is refused if it is invalid', async () => {
+  test('[COPY-1] is refused if it is invalid', async () => {
     const { a } = await ring(1);
     await write(a, ['list']);
     const copy = await within(a.getCopy('list'));

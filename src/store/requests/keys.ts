@@ -1,7 +1,7 @@
 /**
  * All keys of a room ([KEY-3]), page by page: each node within reach lists its next keys, and the lists are
  * merged. The invariant: the keys come in order, so that each comes once, whatever moves, comes or goes meanwhile.
- * Encrypted names have another order, so a room that hides names lists all pages before it yields the first key ([SEAL-7]).
+ * Encrypted names have another order, so a room that hides names lists all pages before it yields the first key.
  */
 
 import type { KeyListing, KeysOptions } from '../../api/request-options.ts';

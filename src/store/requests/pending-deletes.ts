@@ -2,7 +2,7 @@
  * A delete may take effect long after its call: it reads the key first, or waits for earlier calls. Later writes of the key do not wait for
  * it, so it may find them. This file takes the later writes out of the delete's context.
  *
- * The invariant: neither a delete nor a call before it replaces a write that this store was asked for after the delete ([DEL-13]).
+ * The invariant: neither a delete nor a call before it replaces a write that this store was asked for after the delete.
  */
 
 import { covers, type Seen, without } from '../../core/dynamo/version/seen.ts';

@@ -55,7 +55,7 @@ class Tab implements Writer {
   }
 }
 
-test('[COLL-3] the first edit leaves at once, and the edits of its pause share one put', () => {
+test('the first edit leaves at once, and the edits of its pause share one put', () => {
   const tab = new Tab();
   expect(tab.edit(['a']).take()).toEqual([['a']]);
   for (let keys = 0; keys < 3; keys++) expect(tab.save(30).edit(['a']).take()).toEqual([]);
@@ -68,7 +68,7 @@ test.each([
   [1280, 40],
   [8000, 250],
   [1_000_000, 500],
-])('[COLL-3] a put of %i bytes is followed by a pause of %i ms', (bytes, pauseMs) => {
+])('a put of %i bytes is followed by a pause of %i ms', (bytes, pauseMs) => {
   const tab = Object.assign(new Tab(), { bytes });
   tab.edit(['a']).take();
   expect(
@@ -81,7 +81,7 @@ test.each([
 });
 
 test.each(['value', 'delete'] as const)(
-  '[COLL-3] many edits leave in order as the disk saves them, without a timer: %s',
+  'many edits leave in order as the disk saves them, without a timer: %s',
   (kind) => {
     const keys = many('a');
     const tab = new Tab().edit(keys, kind);
@@ -93,14 +93,14 @@ test.each(['value', 'delete'] as const)(
   },
 );
 
-test('[COLL-3] a later edit passes the backlog, with the earlier edits of its item', () => {
+test('a later edit passes the backlog, with the earlier edits of its item', () => {
   const tab = new Tab().edit(many('a'));
   tab.take();
   const { requests } = tab.edit(['new', 'a700']).order.take(tab.now);
   expect(requests).toMatchObject([{ isBulk: false, puts: [{ key: 'new' }, { key: 'a700', calls: { length: 2 } }] }]);
 });
 
-test('[COLL-4] each put that is saved or has failed makes room for the backlog', () => {
+test('each put that is saved or has failed makes room for the backlog', () => {
   const tab = new Tab().edit(many('a'));
   tab.take();
   tab.unsaved.splice(0, 3);
@@ -121,14 +121,14 @@ test('[COLL-6] a put of the backlog has the time at which it was due, and can le
   expect([rest.length, new Set(rest.map(({ time }) => time))]).toEqual([2 * putsAtOnce - 1, new Set([1000])]);
 });
 
-test('[COLL-45] a burst waits for a pause only while each of its items has one', () => {
+test('a burst waits for a pause only while each of its items has one', () => {
   const tab = new Tab();
   tab.edit(['a', 'b']).take();
   expect(tab.save(30).edit(['a', 'b']).take()).toEqual([]);
   expect(tab.edit(['b', 'c']).take().flat().sort()).toEqual(['a', 'b', 'c']);
 });
 
-test('[COLL-45] a burst waits for the unsaved put of each of its items, and so does a burst that shares one', () => {
+test('a burst waits for the unsaved put of each of its items, and so does a burst that shares one', () => {
   const tab = new Tab();
   tab.edit(['stock']).take();
   expect(tab.edit(['sale 1', 'stock']).take()).toEqual([]);
@@ -142,7 +142,7 @@ test('[COLL-45] a burst waits for the unsaved put of each of its items, and so d
   ).toEqual([['sale 1', 'sale 2', 'stock']]);
 });
 
-test('[COLL-45] a cohort that items with unsaved puts keep joining leaves after `checkMs`', () => {
+test('a cohort that items with unsaved puts keep joining leaves after `checkMs`', () => {
   const tab = new Tab();
   const waits = many('a', 5).map((key) => {
     tab.edit([key]).take();
@@ -153,7 +153,7 @@ test('[COLL-45] a cohort that items with unsaved puts keep joining leaves after 
   expect([waits, tab.take().flat().sort()]).toEqual([Array(5).fill(true), [...many('a', 5), 'count']]);
 });
 
-test('[COLL-45] a burst waits for its schema, and holds up neither earlier edits nor other items', () => {
+test('a burst waits for its schema, and holds up neither earlier edits nor other items', () => {
   const tab = new Tab();
   tab.edit(['stock']).take();
   tab.save().edit(['stock']).take();
@@ -165,7 +165,7 @@ test('[COLL-45] a burst waits for its schema, and holds up neither earlier edits
   expect(tab.wait(paceMs).take()).toEqual([['stock', 'sale']]);
 });
 
-test('[COLL-45] [COLL-33] only the timer ends the wait for a schema', () => {
+test('only the timer ends the wait for a schema', () => {
   const tab = new Tab();
   tab.begin('checked');
   expect([tab.edit(['a']).edit(['b'], 'delete').take(), tab.wakeAt]).toEqual([[], 1000 + checkMs]);
@@ -174,13 +174,13 @@ test('[COLL-45] [COLL-33] only the timer ends the wait for a schema', () => {
   expect(tab.wait(0).take()).toEqual([['a', 'b']]);
 });
 
-test('[COLL-34] a burst with a value does not wait for an edit that asks other nodes', () => {
+test('a burst with a value does not wait for an edit that asks other nodes', () => {
   const tab = new Tab();
   tab.order.ask(tab.begin('lacking', 'change'));
   expect(tab.edit(['a']).edit(['b'], 'delete').take()).toEqual([['a', 'b']]);
 });
 
-test("[COLL-33] cohorts whose deletes wait for each other's writes leave together", () => {
+test("cohorts whose deletes wait for each other's writes leave together", () => {
   const tab = new Tab();
   tab.unsaved = ['a', 'b'];
   tab.edit(['a']).take();
@@ -191,7 +191,7 @@ test("[COLL-33] cohorts whose deletes wait for each other's writes leave togethe
   expect(tab.save().take()).toEqual([['b', 'a', 'c', 'd']]);
 });
 
-test('[COLL-33] many items that move twice are in their last place before they leave the first', () => {
+test('many items that move twice are in their last place before they leave the first', () => {
   const tab = new Tab();
   const ids = many('', putsAtOnce + 50);
   for (const [from, to] of ['ab', 'bc'])
@@ -203,7 +203,7 @@ test('[COLL-33] many items that move twice are in their last place before they l
   ]);
 });
 
-test('[COLL-12] when the page may end, puts wait neither for a pause, an unsaved put nor a schema, and deletes stay behind', () => {
+test('when the page may end, puts wait neither for a pause, an unsaved put nor a schema, and deletes stay behind', () => {
   const tab = new Tab();
   tab.edit(['a']).take();
   tab.begin('checked');

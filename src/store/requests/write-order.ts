@@ -8,27 +8,27 @@
  *   edit           ─► its turn ─► shows ─► its burst ─► its cohort ──► earlier edits, if it is a delete ─► leaves
  *                                                     └► the backlog ┘
  *
- * - A *line* has the calls of one writer for one key. They take turns, and its edits that are due share a put ([API-31]).
+ * - A *line* has the calls of one writer for one key. They take turns, and its edits that are due share a put.
  * - A *burst* is the edits that were called with no `await` between them. It is due when all of them show.
- * - A *cohort* is the bursts that share a line. It leaves as one request, when one line has no pause, and none an unsaved put ([COLL-45]).
- * - The *backlog* has the lines of bursts that are too large for a cohort. They leave as the disk saves those before them ([COLL-3]).
+ * - A *cohort* is the bursts that share a line. It leaves as one request, when one line has no pause, and none an unsaved put.
+ * - The *backlog* has the lines of bursts that are too large for a cohort. They leave as the disk saves those before them.
  *
- * The invariants: no edit that shows waits for the network ([COLL-34]). No delete leaves before an earlier edit that shows ([COLL-33]).
+ * The invariants: no edit that shows waits for the network. No delete leaves before an earlier edit that shows.
  */
 
 import { appended } from '../../core/basics/appended.ts';
 
 /** Times are in ms. */
 export const orderLimits = {
-  /** [COLL-3] After a put, an item pauses for as long as its bytes take at this rate. Edits that are made meanwhile share the next put. */
+  /** After a put, an item pauses for as long as its bytes take at this rate. Edits that are made meanwhile share the next put. */
   itemBytesPerMs: 32,
   pauseMinMs: 32,
   pauseMaxMs: 500,
-  /** [COLL-45] The most items of a burst that share a commit, and the most puts of the backlog that are unsaved. */
+  /** The most items of a burst that share a commit, and the most puts of the backlog that are unsaved. */
   putsAtOnce: 256,
   /** [PAGE-1] If so many puts leave together, they share pages. */
   putsInBulk: 32,
-  /** [COLL-33] [COLL-45] How long other calls wait for an edit that does not show yet. A schema may never answer. */
+  /** How long other calls wait for an edit that does not show yet. A schema may never answer. */
   checkMs: 500,
 } as const;
 

@@ -1,6 +1,6 @@
 /**
  * The way of all write calls of one store: plain ones, those of texts and components, and the edits of collections. write-order.ts decides
- * when each leaves, and this file carries that out. The invariant: a call counts as unsaved and unsynced from `begin` to `end` ([SYNC-15]).
+ * when each leaves, and this file carries that out. The invariant: a call counts as unsaved and unsynced from `begin` to `end`.
  */
 import type { Receipt } from '../../api/api.ts';
 import type { Context } from '../../api/request-options.ts';
@@ -118,14 +118,14 @@ export class Writes {
 
   // Plain calls
 
-  /** Runs a delete once the earlier edits have left ([COLL-33]), and at once if none waits. After the call's `end`, it no longer does. */
+  /** Runs a delete once the earlier edits have left, and at once if none waits. After the call's `end`, it no longer does. */
   afterEdits<T>(call: Call, signal: AbortSignal | undefined, send: () => Promise<T>): Promise<T> {
     if (!this.#order.isEarly(call)) return send();
     this.#sendSoon();
     return abortable(new Promise((resolve) => this.#order.afterEdits(call, () => resolve(send()))), signal);
   }
 
-  /** Resolves when the calls that a read of this key or prefix must see have left ([COLL-3]). Undefined if there are none. */
+  /** Resolves when the calls that a read of this key or prefix must see have left. Undefined if there are none. */
   beforeRead(key: string, isPrefix = false): Promise<void> | undefined {
     if (!this.#order.isWaiting) return undefined;
     let start = (): void => undefined;
@@ -185,12 +185,12 @@ export class Writes {
     this.#parts.send(puts, false);
   }
 
-  /** The page may end without a further event, so whatever can leave does so at once ([COLL-12]). */
+  /** The page may end without a further event, so whatever can leave does so at once. */
   sendAll(): void {
     this.#send('last');
   }
 
-  /** Edits wait neither for pauses nor for the backlog's pace until the promise has resolved ([COLL-12]). */
+  /** Edits wait neither for pauses nor for the backlog's pace until the promise has resolved. */
   hurryUntil(end: Promise<unknown>): void {
     this.#hurries += 1;
     void end.then(() => {

@@ -10,14 +10,14 @@ export interface SyncState {
    */
   readonly saved: 'checking' | 'device' | 'devices' | 'server';
   /**
-   * Whether this tab has a put, an edit, a file or an import under way, which may be on no disk yet ([SYNC-15]). Meanwhile a page
+   * Whether this tab has a put, an edit, a file or an import under way, which may be on no disk yet. Meanwhile a page
    * must not say "saved", not even on this device. `openSync` always sets it.
    */
   readonly saving?: boolean;
-  /** Set if this tab cannot save: its store has closed, its disk refuses writes, or a document is too large ([SYNC-18]). A page must then say neither "saved" nor "saving". */
+  /** Set if this tab cannot save: its store has closed, its disk refuses writes, or a document is too large. A page must then say neither "saved" nor "saving". */
   readonly stopped?: true | undefined;
   /**
-   * Set if this tab's database was deleted or has damaged records ([SYNC-18]). `saved` does not cover the writes of a deleted database.
+   * Set if this tab's database was deleted or has damaged records. `saved` does not cover the writes of a deleted database.
    * If damage has cost an unsynced write, it stays set after a reload, until `dismissLoss`.
    */
   readonly lost?: true | undefined;
@@ -28,19 +28,19 @@ export interface SyncState {
   readonly unsynced: number;
   /** Whom this tab reaches. 'nobody': it is online, and no other device is. 'offline': it does not reach the signaling server either. */
   readonly reach: 'keeper' | 'devices' | 'nobody' | 'offline';
-  /** Set while there is a network, but no connection to the server ([SIG-40]). For 'login', offer `goToLogin`. */
+  /** Set while there is a network, but no connection to the server. For 'login', offer `goToLogin`. */
   readonly server?: ServerTrouble | undefined;
   /**
-   * The new address of a site that has moved ([SIG-42]). The store syncs with the server there, unless `server` is set. The page at that
+   * The new address of a site that has moved. The store syncs with the server there, unless `server` is set. The page at that
    * address cannot read this one's data, so lead the user there only when nothing is unsynced, or with a backup.
    */
   readonly movedTo?: string | undefined;
   /**
    * 'none': the room asks for no keeper. 'absent': the keeper is out of reach, or the server has none. For 'refused' and 'full', the
-   * alarm `keeper` says what to do ([SYNC-9]).
+   * alarm `keeper` says what to do.
    */
   readonly keeper: 'none' | 'connecting' | 'connected' | 'absent' | 'refused' | 'full';
-  /** Set if the keeper refuses the room because the account's quota of rooms is used up, or because the room was deleted there ([KEEP-60]). */
+  /** Set if the keeper refuses the room because the account's quota of rooms is used up, or because the room was deleted there. */
   readonly refusal?: 'quota' | 'deleted' | undefined;
   /** Whether this device came by an invitation, and has met nobody who has the room ([INV-3]). */
   readonly waiting: boolean;
@@ -57,7 +57,7 @@ export interface SyncState {
   readonly branched?: true | undefined;
   /** Set while a frozen tab blocks its database ([ID-12]). This tab may lack that tab's writes until the user shows or closes it. */
   readonly blocked?: true | undefined;
-  /** Set while this tab's disk does not respond. Edits stay visible, and are saved when it responds ([STO-42]). */
+  /** Set while this tab's disk does not respond. Edits stay visible, and are saved when it responds. */
   readonly slowDisk?: true | undefined;
   /**
    * The wall time in ms at which this device last reached another one, or the keeper if the room asks for one, and had nothing unsynced.

@@ -3,7 +3,7 @@ import { exportRoom, importRoom, openSync } from '../../index.ts';
 import { ring, within } from '../store.fixture.ts';
 import { pass, stateOf } from './sync.fixture.ts';
 
-test('[SYNC-15] `whenSynced` waits for an import that reads its file, unless the loop of that import calls it', async () => {
+test('`whenSynced` waits for an import that reads its file, unless the loop of that import calls it', async () => {
   const [from, { a }] = [await ring(1), await ring(2)];
   await within(from.a.put('tea', ['tea']));
   async function* slowFile() {

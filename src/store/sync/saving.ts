@@ -1,6 +1,6 @@
 /**
- * The one count of this tab's writes that may be on no disk yet ([SYNC-15]). The sync state, the page's question before it closes
- * ([SYNC-16]) and `close()` ([API-33]) all follow it.
+ * The one count of this tab's writes that may be on no disk yet. The sync state, the page's question before it closes
+ * and `close()` all follow it.
  */
 
 interface Import {

@@ -1,4 +1,4 @@
-/** The sync state of one store ([SYNC-7]). The invariant: it stores nothing, and says only what its node and its transport know. */
+/** The sync state of one store. The invariant: it stores nothing, and says only what its node and its transport know. */
 
 import { isReplaced } from '../../api/link-replaced.ts';
 import { checkNames } from '../../api/options.ts';

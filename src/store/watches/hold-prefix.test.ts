@@ -95,7 +95,7 @@ test.each([[['heldOnly']], [['holds']], [['heldOnly', 'holds']]])(
 test.each([
   ['holdPrefix', holdPrefix],
   ['releasePrefix', releasePrefix],
-])('[API-4] %s rejects wrong arguments, a full disk and a closed store', async (name, call) => {
+])('%s rejects wrong arguments, a full disk and a closed store', async (name, call) => {
   const disk = newDisk();
   const store = await open(new MemoryHub(), disk);
   for (const wrong of [undefined, null, 'cart/', {}, Promise.resolve(store)])
@@ -109,7 +109,7 @@ test.each([
   await expect(call(store, 'cart/')).rejects.toThrow(ClosedError);
 });
 
-test('[API-4] watchPrefix rejects a hold that is no boolean, or comes with known keys', async () => {
+test('watchPrefix rejects a hold that is no boolean, or comes with known keys', async () => {
   const store = await open(new MemoryHub());
   expect(() => store.watchPrefix('cart/', { hold: 'yes' as never })).toThrow('hold must be true or false');
   expect(() => store.watchPrefix('cart/', { hold: true, known: [] })).toThrow('leave known out');

@@ -43,7 +43,7 @@ export class PrefixResults<T> implements PrefixReader {
   #status: Reply['status'] | undefined;
   /** Set while the watcher is ahead of the node. */
   #preview: Preview | undefined;
-  /** The keys that count as unsynced until the node has loaded them, and counts them itself ([SYNC-10]). */
+  /** The keys that count as unsynced until the node has loaded them, and counts them itself. */
   readonly #unsynced: string[] = [];
 
   constructor(prefix: string, parts: ResultParts<T>, results: Latest<PrefixChanges<T>>) {

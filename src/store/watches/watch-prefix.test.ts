@@ -117,7 +117,7 @@ test('[PREFIX-4] is offline if too many owners ignore its messages', async () =>
   expect([seen.status, ...seen.keys.keys()]).toEqual(['offline', 'todo/1']);
 });
 
-test('[API-1] refuses a wrong prefix, and wrong known keys', async () => {
+test('refuses a wrong prefix, and wrong known keys', async () => {
   const { a } = await ring(1);
   const { context } = await within(a.put('todo/1', ['tea']));
   const watch = (prefix: unknown, known?: unknown) => Reflect.apply(a.watchPrefix, a, [prefix, { known }]);

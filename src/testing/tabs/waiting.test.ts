@@ -18,7 +18,7 @@ async function lonelyTab(name: string, alarms: readonly object[]) {
   return { name, store: handle as unknown as NamedTab['store'], [Symbol.asyncDispose]: store.close };
 }
 
-test('[WAIT-1] each wait that fails quotes the alarms of its tabs, and an equal one once', async () => {
+test('each wait that fails quotes the alarms of its tabs, and an equal one once', async () => {
   const shared = { code: 'signaling', message: 'the server is away' };
   await using ada = await lonelyTab('ada', [shared, { code: 'storage-full', message: 'the disk is full' }]);
   await using ben = await lonelyTab('ben', [shared]);
@@ -33,7 +33,7 @@ test('[WAIT-1] each wait that fails quotes the alarms of its tabs, and an equal 
     );
 });
 
-test('[WAIT-1] a tab that does not answer costs no other tab its alarms', async () => {
+test('a tab that does not answer costs no other tab its alarms', async () => {
   await using ada = await lonelyTab('ada', [{ code: 'signaling', message: 'the server is away' }]);
   const fail = () => Promise.reject(new Error('the page is gone'));
   const gone = { name: 'ben', store: { evaluate: fail, evaluateHandle: fail } as unknown as NamedTab['store'] };

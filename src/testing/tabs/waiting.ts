@@ -37,7 +37,7 @@ export function listed(heading: string, lines: readonly string[]): string {
   return [heading, ...lines.slice(0, mostLines), ...rest].join('\n  ');
 }
 
-/** The alarms often name the cause, such as a limit of the server ([WAIT-1]). A tab that does not answer has none. */
+/** The alarms often name the cause, such as a limit of the server. A tab that does not answer has none. */
 async function quotedAlarms(tabs: readonly NamedTab[]): Promise<string[]> {
   const ofStore = async (each: NamedTab) => (await each.store.evaluate(alarmsOf)).map((text) => ({ ...each, text }));
   const ofTab = async (tab: NamedTab) => (await Promise.all((await storesOf(tab)).map(ofStore))).flat();

@@ -1,5 +1,5 @@
 /**
- * How a tab names its room to the server's hook, in the URL of each socket and of each HEAD request ([KEEP-83]). Proxies log URLs, and
+ * How a tab names its room to the server's hook, in the URL of each socket and of each HEAD request. Proxies log URLs, and
  * a client can join by the room's name at the server. So the id is a hash of that name.
  */
 import { sha256 } from '@noble/hashes/sha2.js';

@@ -1,5 +1,5 @@
 /**
- * A page asks with this type in `Accept` whether its site's redirect ends at a server of Tabring ([SIG-42]). That header survives
+ * A page asks with this type in `Accept` whether its site's redirect ends at a server of Tabring. That header survives
  * redirects, and needs no preflight.
  */
 export const probeType = 'application/x-tabring-probe';

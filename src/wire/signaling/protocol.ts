@@ -93,9 +93,9 @@ const keeperWelcome = v.object({
   hasRoom: v.boolean(),
   /** The keeper has followed the room to another secret ([KEEP-20]). */
   isReplaced: v.optional(v.boolean()),
-  /** The keeper's nodes answer questions about snapshots ([DAY-4]). */
+  /** The keeper's nodes answer questions about snapshots. */
   keepsDays: v.optional(v.boolean()),
-  /** The room is another account's, so this client must not replace its secret ([KEEP-83]). */
+  /** The room is another account's, so this client must not replace its secret. */
   isGuest: v.optional(v.boolean()),
   ...toldLineage.entries,
 });

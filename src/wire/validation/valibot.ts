@@ -1,5 +1,5 @@
 /**
- * valibot, as code that runs in a page imports it ([API-15]). Its object schemas loop with `for…in`, and so take a
+ * valibot, as code that runs in a page imports it. Its object schemas loop with `for…in`, and so take a
  * method that a script has added to `Object.prototype` for a field. These schemas give it objects without a prototype.
  * Any further kind of object schema needs such a wrapper before it is used.
  */

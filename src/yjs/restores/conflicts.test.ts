@@ -79,7 +79,7 @@ test('[BACK-10] a file that only a hidden edit names counts as used', async () =
   expect(documentTools()?.contentOf(ada.provider.prefix, ada.backup())).toContain('photo');
 });
 
-test('[BACK-11] a dismissal holds on all devices, until a further concurrent edit arrives', async () => {
+test('a dismissal holds on all devices, until a further concurrent edit arrives', async () => {
   const { ada, ben } = await restoredApart();
   const cleo = await ben.reopened();
   const history = new UndoManager(ada.doc.getText());
@@ -94,7 +94,7 @@ test('[BACK-11] a dismissal holds on all devices, until a further concurrent edi
   expect(ada.conflicts()).toEqual(['Take 23 mg']);
 });
 
-test('[BACK-11] two members who go back at once get that version once', async () => {
+test('two members who go back at once get that version once', async () => {
   const { ada, ben } = await restoredApart();
   await ada.meet(await ben.edit(correct('1', '2')));
   for (const { provider } of [ada, ben]) await provider.conflicts[0]?.restore();
@@ -102,7 +102,7 @@ test('[BACK-11] two members who go back at once get that version once', async ()
   expect([ada.text(), ...ada.conflicts()]).toEqual(['Give 23 mg']);
 });
 
-test('[BACK-11] a disconnected provider ends no conflict', async () => {
+test('a disconnected provider ends no conflict', async () => {
   const { ada, ben } = await restoredApart();
   await ada.meet(await ben.edit(correct('1', '2')));
   ada.provider.disconnect();

@@ -1,6 +1,6 @@
 /**
  * Keeps the list of an open document's conflicts current, so that the application and the badge can tell the user about edits that were
- * concurrent with a restore ([BACK-11]). For each conflict, the user can preview the document without the restore, and then restore that version
+ * concurrent with a restore. For each conflict, the user can preview the document without the restore, and then restore that version
  * or dismiss it. conflicts.ts does the search; this file decides when to repeat it.
  */
 import type { Doc } from 'yjs';

@@ -1,5 +1,5 @@
 /**
- * Calls every method of a store, with sound arguments and with junk ([API-1]). No error stays uncaught. If a store
+ * Calls every method of a store, with sound arguments and with junk. No error stays uncaught. If a store
  * refuses a call, it throws a named error or a TypeError, and changes nothing. If it accepts a value, the other members
  * accept it, too, and return the same value.
  */

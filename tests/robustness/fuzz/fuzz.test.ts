@@ -26,7 +26,7 @@ test('[SEC-1] a link opens only after the exact hello and proof of the other end
   expect(await hello.run(2000, seed)).toBeUndefined();
 });
 
-test('[API-1] [API-5] all members accept a value, or the store refuses it with a named error and changes nothing', async () => {
+test('all members accept a value, or the store refuses it with a named error and changes nothing', async () => {
   expect(await api.run(500, seed)).toBeUndefined();
 });
 

@@ -23,7 +23,7 @@ import { type Target, targetOf } from './property.ts';
 const ids = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc'];
 const payload = { toInstance: 'i', attempt: 'x', data: '[{"type":"offer","sdp":"v=0"}]' };
 const peer = { id: ids[0], instance: 'i' };
-/** A node's report about another one ([MON-3]). */
+/** A node's report about another one. */
 const seen = { id: ids[0], status: 'up', to: 'open', from: 'cut' };
 const samples: readonly unknown[] = [
   ...ids.map((id) => joinOf({ room: 'r', id, instance: 'i' })),

@@ -56,7 +56,7 @@ test.each([
   ['its key', '11', 'note/11', {}],
   ['a part of the name', uuid, `body-${uuid}`, {}],
   ['a field', '11', uuid, { body: uuid }],
-])('[BACK-20] a picked note brings its text by %s, the photo in it, and no other text', async (_, id, name, fields) => {
+])('a picked note brings its text by %s, the photo in it, and no other text', async (_, id, name, fields) => {
   const ada = await notebook();
   const file = await within(ada.files.put(photo(0.01)));
   const parent = ada.notes.newId();
@@ -71,7 +71,7 @@ test.each([
   expect([await ada.text(name), await digestAt(ada, file)]).toEqual([`See ${file.id}`, await digestOf(photo(0.01))]);
 });
 
-test('[BACK-20] a picked note replaces no later text, and reports a damaged one', async () => {
+test('a picked note replaces no later text, and reports a damaged one', async () => {
   const ada = await notebook();
   await ada.set('1', { title: 'Speech' });
   await ada.text('1', 'Dear');
@@ -88,7 +88,7 @@ test('[BACK-20] a picked note replaces no later text, and reports a damaged one'
   expect(problems).toMatchObject([{ kind: 'document', name: '2' }]);
 });
 
-test('[BACK-20] a file is unused only if no item names it, not even an unchanged one', async () => {
+test('a file is unused only if no item names it, not even an unchanged one', async () => {
   const ada = await notebook();
   const [used, unused] = await within(Promise.all([ada.files.put(photo(0.01)), ada.files.put(photo(0.02))]));
   await ada.set('tea', { photo: used.id });
@@ -98,7 +98,7 @@ test('[BACK-20] a file is unused only if no item names it, not even an unchanged
   expect(entries.filter(({ isUnused }) => isUnused)).toMatchObject([{ key: expect.stringContaining(unused.id) }]);
 });
 
-test('[BACK-21] [BACK-22] a mistaken restore is undone, and can be made again', async () => {
+test('a mistaken restore is undone, and can be made again', async () => {
   const ada = await notebook();
   const file = await within(ada.files.put(photo(0.01)));
   const seed = () => within(ada.notes.seed('seed', { title: 'seed' }));
@@ -128,7 +128,7 @@ test('[BACK-21] [BACK-22] a mistaken restore is undone, and can be made again', 
   expect([await ada.text('old'), await digestAt(ada, file)]).toEqual(['Dear all', await digestOf(photo(0.01))]);
 });
 
-test('[BACK-22] a removal spares all that is not picked, was edited since the preview, or is still used', async () => {
+test('a removal spares all that is not picked, was edited since the preview, or is still used', async () => {
   const ada = await notebook();
   await ada.set('first');
   const backup = await ada.backup();
@@ -147,7 +147,7 @@ test('[BACK-22] a removal spares all that is not picked, was edited since the pr
   await expect(ada.restore(backup, { remove: ['note/first'] as never })).rejects.toThrow('listAdded');
 });
 
-test('[BACK-22] the text of a removed item stays, and a picked text is emptied in its open editor', async () => {
+test('the text of a removed item stays, and a picked text is emptied in its open editor', async () => {
   const ada = await notebook();
   await within(ada.notes.set('untitled', {}));
   const backup = await ada.backup();
@@ -167,7 +167,7 @@ test('[BACK-22] the text of a removed item stays, and a picked text is emptied i
   expect(await ada.text('diary')).toBe('Milk');
 });
 
-test('[BACK-21] a backup that lacks the bytes of a file names that file, and still lists what was added', async () => {
+test('a backup that lacks the bytes of a file names that file, and still lists what was added', async () => {
   const ada = await notebook();
   const chunks = [{ sha256: 'of a device that is away', context: '' }];
   const record = { state: 'whole', name: 'a.jpg', type: '', size: 1, time: 1, chunks };
@@ -181,7 +181,7 @@ test('[BACK-21] a backup that lacks the bytes of a file names that file, and sti
   });
 });
 
-test('[BACK-21] nothing counts as added only because a backup is partial, or from another room', async () => {
+test('nothing counts as added only because a backup is partial, or from another room', async () => {
   const [ada, other] = [await notebook(), await notebook()];
   for (const id of ['a', 'b', 'c']) await ada.set(id);
   await other.set('a');
@@ -210,7 +210,7 @@ test('[BACK-21] nothing counts as added only because a backup is partial, or fro
   }
 });
 
-test("[BACK-2] a restore neither lists nor writes the inspector's commands", async () => {
+test("a restore neither lists nor writes the inspector's commands", async () => {
   const { store, set, backup, preview, restore } = await notebook();
   const command = (key: string, text: string) => within(store.bytes.put(key, new TextEncoder().encode(text)));
   await set('a');

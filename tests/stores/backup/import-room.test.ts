@@ -80,7 +80,7 @@ describe('an edited line', () => {
     ]);
   });
 
-  test('[FILE-3] is refused if it has a value and is deleted as well', async () => {
+  test('is refused if it has a value and is deleted as well', async () => {
     const line = '{"key":"a","deleted":true,"value":1}';
     expect(await take(await newRoom(), line)).toEqual([expect.stringContaining('keep one')]);
   });
@@ -98,7 +98,7 @@ describe('a backup', () => {
     return { room, file };
   }
 
-  test('[FILE-6] says of each line what it has done', async () => {
+  test('says of each line what it has done', async () => {
     const { room, file } = await afterMistakes();
     expect(await take(room, file)).toEqual(['newer', 'newer', 'newer', 'same']);
     const lines = ['{"key":"new","value":1}', '{"key":"new","value":1}', '{"key":"new","value":2}'];
@@ -111,7 +111,7 @@ describe('a backup', () => {
     expect(await textsOf(room, 'same')).toEqual(['["good"]']);
   });
 
-  test('[FILE-5] is restored over newer values and deletions, as often as needed', async () => {
+  test('is restored over newer values and deletions, as often as needed', async () => {
     const { room, file } = await afterMistakes();
     expect(await take(room, file, { restore: true })).toEqual(['added', 'replaced', 'deleted', 'same']);
     const restored = await fileOf(room);
@@ -125,13 +125,13 @@ describe('a backup', () => {
     expect(await textsOf(room, 'cart/deleted')).toEqual(['["good"]']);
   });
 
-  test('[FILE-5] is restored for a prefix', async () => {
+  test('is restored for a prefix', async () => {
     const { room, file } = await afterMistakes();
     expect(await take(room, file, { restore: true, prefix: 'cart/' })).toEqual(['added', 'replaced']);
     expect(await textsOf(room, 'made again')).toEqual(['["later"]']);
   });
 
-  test('[FILE-5] is restored with its siblings, and by the last line of a key', async () => {
+  test('is restored with its siblings, and by the last line of a key', async () => {
     const room = await newRoom();
     const file = '{"key":"a","value":0}\n{"key":"a","siblings":[{"value":1},{"value":1},{"value":2}]}';
     await take(room, `${file}\n{"key":"never","deleted":true}`, { restore: true });
@@ -139,7 +139,7 @@ describe('a backup', () => {
     expect((await within(room.get('never'))).found).toBe('deleted');
   });
 
-  test('[FILE-6] can be tried: a dry run names the effects and errors, and writes nothing', async () => {
+  test('can be tried: a dry run names the effects and errors, and writes nothing', async () => {
     const { room, file } = await afterMistakes();
     const before = await fileOf(room);
     const more = `${file}{"key":"","value":1}\n{"key":"long","text":"${'x'.repeat(1_048_577)}"}`;
@@ -148,7 +148,7 @@ describe('a backup', () => {
     expect(tried).toEqual(await take(room, more, { restore: true }));
   });
 
-  test('[FILE-6] writes nothing if an option is misspelt', async () => {
+  test('writes nothing if an option is misspelt', async () => {
     const room = await newRoom();
     const options = { w: 1, dryrun: true };
     await expect(take(room, '{"key":"a","value":1}', options)).rejects.toThrow('did you mean dryRun?');
@@ -197,7 +197,7 @@ describe('a file of an earlier build', () => {
 });
 
 describe('characters', () => {
-  test('[FILE-4] of any kind stay, in keys and values', async () => {
+  test('of any kind stay, in keys and values', async () => {
     const [room, other] = [await newRoom(), await newRoom()];
     const odd = [
       '\uFEFF',
@@ -232,7 +232,7 @@ describe('characters', () => {
   /** As 1.8.0 has written a line without question marks. */
   const withCount = (file: string): string => file.replace('.✓', '.0');
 
-  test.each(Object.entries(garblers))('[FILE-4] that are garbled are no edit: %s', async (_, garble) => {
+  test.each(Object.entries(garblers))('that are garbled are no edit: %s', async (_, garble) => {
     for (const [key, value] of [
       ['größe', 'L'],
       ['price', '5 €'],
@@ -246,7 +246,7 @@ describe('characters', () => {
     }
   });
 
-  test('[FILE-4] may be edited in a line without a check mark, if they cannot be garbled or the user adds the mark', async () => {
+  test('may be edited in a line without a check mark, if they cannot be garbled or the user adds the mark', async () => {
     const room = await newRoom();
     await set(room, 'food', 'Möhren');
     const file = withCount(await fileOf(room));
@@ -259,7 +259,7 @@ describe('characters', () => {
   });
 
   test.each(['shift_jis', 'gbk', 'big5', 'euc-kr', 'macintosh', 'ibm866', 'windows-1250', 'windows-1251'])(
-    '[FILE-4] that %s has garbled do not pass for an edit of a line without a check mark',
+    'that %s has garbled do not pass for an edit of a line without a check mark',
     async (label) => {
       const room = await newRoom();
       await set(room, 'food', 'Möhren');
@@ -271,7 +271,7 @@ describe('characters', () => {
     },
   );
 
-  test('[FILE-4] of any kind may come by an edit', async () => {
+  test('of any kind may come by an edit', async () => {
     const room = await newRoom();
     await set(room, 'question', 'Привет?');
     const file = await fileOf(room);
@@ -280,7 +280,7 @@ describe('characters', () => {
   });
 });
 
-test('[FILE-3] a number keeps its digits, or its line is refused', async () => {
+test('a number keeps its digits, or its line is refused', async () => {
   const room = await newRoom();
   const line = (number: string): string => `{"key":"${number}","value":{"id":${number}}}`;
   for (const number of ['9007199254740993', '12345678901234567890', '0.12345678901234567890', '1e400', '-1e-400'])
@@ -302,11 +302,11 @@ test.each([
   ['gzip', new Uint8Array([0x1f, 0x8b, 8, 0, 10, 200, 10, 7])],
   ['binary data', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0])],
   ['other text', 'Dear all, here it is.\n'.repeat(5000)],
-])('[FILE-3] a file of another kind has one outcome: %s', async (kind, file) => {
+])('a file of another kind has one outcome: %s', async (kind, file) => {
   expect(await take(await newRoom(), [file])).toEqual([expect.stringMatching(`^this is no export.*${kind}`)]);
 });
 
-test('[FILE-11] an import warns of the fields that it ignores, and of none in an export', async () => {
+test('an import warns of the fields that it ignores, and of none in an export', async () => {
   const room = await newRoom();
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   await take(room, recorded('room'));
@@ -316,7 +316,7 @@ test('[FILE-11] an import warns of the fields that it ignores, and of none in an
   warn.mockRestore();
 });
 
-test('[API-41] an awaited import writes its lines, and rejects if one is damaged', async () => {
+test('an awaited import writes its lines, and rejects if one is damaged', async () => {
   const room = await newRoom();
   const awaited = async (file: string) => await importRoom(room, file);
   expect(await within(awaited('{"key":"a","value":["tea"]}'))).toMatchObject([{ line: 1, effect: 'added' }]);
@@ -333,7 +333,7 @@ test.each([
   7,
   { v: 1, seen: 'a.b', fields: 'System.Object[]' },
   { v: 1, seen: ['a.b'], fields: ['tags 6o5v01 a.b'] },
-])('[FILE-14] a changed line whose metadata is %j is refused', async ($tabring) => {
+])('a changed line whose metadata is %j is refused', async ($tabring) => {
   const room = await newRoom();
   const item = { tags: ['hot', 'green'], $tabring: { v: 1, seen: ['a.b'], fields: [['tags', '6o5v01', 'a.b']] } };
   await within(room.bytes.put('todo/1', utf8Of(JSON.stringify(item))));
@@ -350,7 +350,7 @@ test.each([
   expect(await take(room, JSON.stringify({ ...line, value: { ...item, tags: [] } }))).toEqual(['replaced']);
 });
 
-test('[FILE-14] an untouched line is imported whatever its $tabring is', async () => {
+test('an untouched line is imported whatever its $tabring is', async () => {
   const room = await newRoom();
   await within(room.bytes.put('k', utf8Of('{"$tabring":1}')));
   expect(await take(await newRoom(), await fileOf(room))).toEqual(['added']);

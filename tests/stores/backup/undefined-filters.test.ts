@@ -20,7 +20,7 @@ const calls: Record<string, (store: Store<CartItems>, backup: string) => Promise
   restoreRoom: (store, backup) => restoreRoom(store, backup, { only: missing }),
 };
 
-test.each(Object.entries(calls))('[API-32] %s refuses an undefined filter, and changes nothing', async (_, call) => {
+test.each(Object.entries(calls))('%s refuses an undefined filter, and changes nothing', async (_, call) => {
   const { a: store } = await ring(1);
   await store.put('ada/cart', ['tea']);
   const backup = (await all(exportRoom(store))).join('');

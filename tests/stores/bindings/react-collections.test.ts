@@ -44,7 +44,7 @@ async function room() {
 
 type Props = { store: Store<unknown> | undefined; prefix: string };
 
-test('[BIND-8] components share a collection, and an edit of one shows in the other at once', async () => {
+test('components share a collection, and an edit of one shows in the other at once', async () => {
   const { other: store } = await room();
   const watchPrefix = vi.spyOn(store.bytes, 'watchPrefix');
   const schema = todo();
@@ -75,7 +75,7 @@ test('[COLL-40] an edit of a hook creates its item at once', async () => {
   await until(() => expect(list.now().pending).toBe(0));
 });
 
-test('[SYNC-10] hooks show what is unsynced, until another device has it', async () => {
+test('hooks show what is unsynced, until another device has it', async () => {
   const { other: store, options } = await room();
   const app = using((props: Pick<Props, 'store'>) => ({
     sync: useSync(props.store),
@@ -92,7 +92,7 @@ test('[SYNC-10] hooks show what is unsynced, until another device has it', async
   await until(() => expect([app.now().sync.saved, app.now().todos.unsynced.size]).toEqual(['devices', 0]));
 });
 
-test('[BIND-8] a schema may be written within a component, which follows its store and its prefix', async () => {
+test('a schema may be written within a component, which follows its store and its prefix', async () => {
   const [{ other: kitchen }, { other: garden }] = [await room(), await room()];
   await kitchen.put('todo/a', { title: 'tea' });
   await kitchen.put('done/a', { title: 'rum' });
@@ -112,7 +112,7 @@ test('[BIND-8] a schema may be written within a component, which follows its sto
   await shows('moss');
 });
 
-test('[BIND-1] [BIND-9] edits wait for the opening, and are written after their component has gone', async () => {
+test('edits wait for the opening, and are written after their component has gone', async () => {
   const { other, options } = await room();
   const app = using(() => {
     const opening = useStore(options);
@@ -133,7 +133,7 @@ test('[BIND-1] [BIND-9] edits wait for the opening, and are written after their 
   expect((await other.get('todo/a')).values).toMatchObject([{ title: 'rum', likes: 2 }]);
 });
 
-test('[COLL-4] a refused edit, an invalid item and a wrong prefix are reported to the component', async () => {
+test('a refused edit, an invalid item and a wrong prefix are reported to the component', async () => {
   const { other: store } = await room();
   await store.put('todo/bad', { title: 7 });
   const onError = vi.fn();
@@ -151,7 +151,7 @@ test('[COLL-4] a refused edit, an invalid item and a wrong prefix are reported t
   await act(() => expect(app.now().delete('a')).rejects.toMatchObject({ name: 'KeyError' }));
 });
 
-test('[COLL-23] a component may change to an overlapping prefix, but two may not show both', async () => {
+test('a component may change to an overlapping prefix, but two may not show both', async () => {
   const { other: store } = await room();
   const list = () =>
     using(({ prefix }: Pick<Props, 'prefix'>) => useCollection(store, prefix, { onError: () => undefined }));
@@ -165,7 +165,7 @@ test('[COLL-23] a component may change to an overlapping prefix, but two may not
   await until(() => expect(String(beside.now().error)).toContain('overlap'));
 });
 
-test('[BIND-8] a refused list opens when the last component has left the overlapping one, even with an edit pending', async () => {
+test('a refused list opens when the last component has left the overlapping one, even with an edit pending', async () => {
   const { other: store } = await room();
   const onError = vi.fn();
   let check = (): void => undefined;
@@ -192,7 +192,7 @@ test('[BIND-8] a refused list opens when the last component has left the overlap
 test.each([
   ['overlap', ['list/a/']],
   ['are open', Array.from({ length: 64 }, (_, at) => `other/${at}/`)],
-])('[BIND-8] a refused list opens when the collections in its way have closed (%s)', async (why, prefixes) => {
+])('a refused list opens when the collections in its way have closed (%s)', async (why, prefixes) => {
   const { other: store } = await room();
   const [first] = await Promise.all(prefixes.map((prefix) => openCollection(store, prefix)));
   const list = using(() => useCollection(store, 'list/', { onError: () => undefined }));
@@ -213,7 +213,7 @@ test('a server renders an empty collection that is loading, and nobody who is he
   expect(watchPrefix).not.toHaveBeenCalled();
 });
 
-test('[BIND-10] other tabs see the state of a component until it has gone, and a refused state is its error', async () => {
+test('other tabs see the state of a component until it has gone, and a refused state is its error', async () => {
   const { other, options } = await room();
   const seen = openPresence(other);
   seen.set({ name: 'Ben' });
@@ -240,7 +240,7 @@ test('[BIND-10] other tabs see the state of a component until it has gone, and a
   await sees('Ben', 'Joe');
 });
 
-test('[BIND-8] a component has seeds, sets, undo and redo', async () => {
+test('a component has seeds, sets, undo and redo', async () => {
   const { other: store } = await room();
   const { component, now } = using(() => useCollection<{ tags: string[] }>(store, 'todo/'));
   await render(component, {});
@@ -285,7 +285,7 @@ test('[COLL-47] a set that follows an edit from before the opening loses no stor
   expect(first.now().conflicts('a')).toEqual({ title: ['mine'] });
 });
 
-test('[COLL-21] a bound text field keeps what the user types, and one undo takes it back', async () => {
+test('a bound text field keeps what the user types, and one undo takes it back', async () => {
   const { other: store } = await room();
   const schema = v.object({ title: v.pipe(v.string(), v.trim(), v.minLength(1)) });
   const useTodos = () => useCollection(store, 'todo/', { schema, onError: () => undefined });
@@ -323,7 +323,7 @@ test('[COLL-21] a bound text field keeps what the user types, and one undo takes
   expect(input.value).toBe('rum');
 });
 
-test('[BIND-8] [COLL-18] a component upgrades items, and outdates a component of an earlier version', async () => {
+test('[COLL-18] a component upgrades items, and outdates a component of an earlier version', async () => {
   const { other: store } = await room();
   await store.put('todo/a', { name: 'tea' });
   const migrate = ({ name, ...rest }: Record<string, unknown>) => ({ title: name, ...rest });

@@ -1,6 +1,6 @@
 /**
  * Aborts an opening with the browser's own edges at each call that it makes of the browser, and some time after each.
- * Nothing may be left ([API-3]).
+ * No lock, socket, worker, connection or timer may be left.
  */
 import { protocol } from '../../../src/wire/version.ts';
 import 'fake-indexeddb/auto';
@@ -179,7 +179,7 @@ async function abortedAt(k: number, room: string) {
 }
 
 test.each(['Web Locks', 'none'])(
-  '[API-3] [ID-1] with %s: aborted at any call to the browser, an opening leaves no lock, socket, worker, connection, timer',
+  '[ID-1] with %s: aborted at any call to the browser, an opening leaves no lock, socket, worker, connection, timer',
   async (which) => {
     if (which === 'none') vi.stubGlobal('navigator', {});
     const nothing = { locks: [], sockets: 0, workers: 0, connections: 0, listeners: [], timers: 0 };

@@ -108,7 +108,7 @@ test.for([
   ['short', short, inValue],
   ['long', long, inLongValue],
 ] as const)(
-  '[STO-43] [SYNC-18] the loss of a %s last copy outlasts reloads until it is dismissed, and new damage counts again',
+  '[STO-43] the loss of a %s last copy outlasts reloads until it is dismissed, and new damage counts again',
   async ([size, bill, damage]) => {
     const room = `reload of ${size}`;
     for (const note of ['first', 'second']) {
@@ -151,7 +151,7 @@ test.for([
   ['an unsynced short', short, inValue, 'device'],
   ['an unsynced long', long, inLongValue, 'device'],
   ['a synced long', long, inLongValue, 'devices'],
-] as const)('[STO-43] [SYNC-18] %s value that is damaged counts in `saved`', async ([kind, bill, damage, saved]) => {
+] as const)('[STO-43] %s value that is damaged counts in `saved`', async ([kind, bill, damage, saved]) => {
   const [room, hub] = [`saved with ${kind}`, new MemoryHub()];
   const openOther = () =>
     openStore({ room, signaling, ports: { transport: hub.transport(), storage: new MemoryStorage() } });

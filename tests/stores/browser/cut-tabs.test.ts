@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { signaling } from '../../../src/browser/page.fixture.ts';
 import { json, openStore } from '../../../src/index.ts';
 
-test('[CUT-1] a cut at one end keeps the other end from reading its database', { timeout: 30_000 }, async () => {
+test('a cut at one end keeps the other end from reading its database', { timeout: 30_000 }, async () => {
   const open = () => openStore({ room: 'cut', signaling, codec: json<string>() });
   await using cutter = await open();
   await cutter.configure({ heirAfterMs: 0 });

@@ -1,4 +1,4 @@
-/** A page's store reports whether the browser keeps its storage, and what follows when it is deleted ([STO-5], [STO-6]). */
+/** A page's store reports whether the browser keeps its storage, and what follows when it is deleted ([STO-6]). */
 import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Store } from '../../../src/api/api.ts';
@@ -49,7 +49,7 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-test('[STO-5] a view says how much the page stores and may store', async () => {
+test('a view says how much the page stores and may store', async () => {
   const store = await open(`room ${++rooms}`);
   await vi.waitFor(() => expect(store.view().storage).toBeDefined());
   const { estimatedMsAgo = -1, ...space } = store.view().storage ?? {};
@@ -63,7 +63,7 @@ test.for([
   ['Firefox', 'prompt', 0],
   ['Firefox whose user has agreed', 'granted', 1],
 ] as const)(
-  '[STO-47] the first unsynced write asks to keep the data only if that shows no prompt: %s',
+  'the first unsynced write asks to keep the data only if that shows no prompt: %s',
   async ([room, state, times]) => {
     const persist = vi.spyOn(bucket, 'persist');
     // A page may have such a global in any browser.
@@ -80,7 +80,7 @@ test.for([
   },
 );
 
-test('[STO-5] persist asks the browser, and rejects if the store is closed meanwhile', async () => {
+test('persist asks the browser, and rejects if the store is closed meanwhile', async () => {
   const store = await open(`room ${++rooms}`);
   expect([await store.persist(), codes(store)]).toEqual([false, ['storage-evictable']]);
   vi.spyOn(bucket, 'persist').mockResolvedValueOnce(true);
@@ -91,7 +91,7 @@ test('[STO-5] persist asks the browser, and rejects if the store is closed meanw
   await asking;
 });
 
-test('[STO-5] a page that is not served securely opens its store, and knows nothing of its storage', async () => {
+test('a page that is not served securely opens its store, and knows nothing of its storage', async () => {
   inBrowser(undefined);
   const store = await open(`room ${++rooms}`);
   expect((await store.put('key', 'value')).quorum).toBe('met');

@@ -61,7 +61,7 @@ test('[STO-40] [PUT-16] an edit before the paint replaces its item, and meets it
   await later.close();
 });
 
-test('[STO-40] [API-3] a store that closes before its node starts has a view, and leaves nothing open', async () => {
+test('[STO-40] a store that closes before its node starts has a view, and leaves nothing open', async () => {
   const { store, before } = await returning();
   await store.close();
   expect(store.view().members).toMatchObject([{ id: before.self.id }]);

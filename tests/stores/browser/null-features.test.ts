@@ -12,7 +12,7 @@ test.each([
   ['history', null],
   ['sessionStorage', null],
   ['localStorage', null],
-])('[API-12] a store works and is erased without a warning if %s is %j', async (name, value) => {
+])('a store works and is erased without a warning if %s is %j', async (name, value) => {
   const warn = vi.spyOn(console, 'warn');
   vi.stubGlobal(name, value);
   const store = await open(name);

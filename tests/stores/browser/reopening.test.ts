@@ -109,7 +109,7 @@ test.each([
   ['forbidden', refuseOpenings(new DOMException('The operation is insecure.', 'SecurityError'))],
   ['forbidden', refuseOpenings(new DOMException('The user denied permission to access the database.', 'UnknownError'))],
   ['newer', refuseOpenings(new DOMException('', 'VersionError'))],
-])('[API-30] caller and window learn that an opening has failed for the reason "%s"', async (reason, spoil) => {
+])('caller and window learn that an opening has failed for the reason "%s"', async (reason, spoil) => {
   const dispatch = vi.fn();
   vi.stubGlobal('dispatchEvent', dispatch);
   spoil();
@@ -120,7 +120,7 @@ test.each([
 });
 
 test.each([{}, { secret: createSecret() }])(
-  '[SIG-43] a function finds the data of its address, also if it fails (%#)',
+  'a function finds the data of its address, also if it fails (%#)',
   async (more) => {
     const options = { room: 'token', ...more };
     const ids = new Set<string>();
@@ -136,7 +136,7 @@ test.each([{}, { secret: createSecret() }])(
   },
 );
 
-test('[API-11] a prerendered page is in no room, and opens its store when it is shown', async () => {
+test('a prerendered page is in no room, and opens its store when it is shown', async () => {
   const page = Object.assign(new EventTarget(), { hidden: false, prerendering: true });
   vi.stubGlobal('document', page);
   const locks = vi.spyOn(navigator.locks, 'request');
@@ -209,7 +209,7 @@ test('[SIG-4] a tab with its own storage keeps its token when its room has anoth
   expect(edges.tokens[2]).toBe(edges.tokens[1]);
 });
 
-test('[API-3] an opening that is aborted before the page is shown frees its storage', async () => {
+test('an opening that is aborted before the page is shown frees its storage', async () => {
   const page = Object.assign(new EventTarget(), { hidden: false, prerendering: true });
   vi.stubGlobal('document', page);
   const storage = new MemoryStorage(new MemoryDisk());

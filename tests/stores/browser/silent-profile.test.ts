@@ -8,7 +8,7 @@ vi.mock('idb', async (original) => ({
   openDB: () => new Promise(() => undefined),
 }));
 
-test('[API-3] a tab with its own storage can abort, and open again, while IndexedDB is silent', async () => {
+test('a tab with its own storage can abort, and open again, while IndexedDB is silent', async () => {
   const stop = new AbortController();
   const options = { room: 'own', signaling, ports: { storage: new MemoryStorage(new MemoryDisk()) } };
   const first = openStore({ ...options, signal: stop.signal });

@@ -18,13 +18,13 @@ beforeEach(() => void vi.stubGlobal('RTCPeerConnection', undefined));
 test.each([
   ['the server has no keeper', {}, 'auto'],
   ['other devices are in a room that is not kept', { keeper, peers }, false],
-])('[LINK-8] a new node does not open if %s', async (room, welcome, keep) => {
+])('a new node does not open if %s', async (room, welcome, keep) => {
   server.welcome = welcome;
   const error = { name: 'UnsupportedError', missing: 'RTCPeerConnection', message: expect.stringMatching(advice) };
   await expect(open({ room, keep })).rejects.toMatchObject(error);
 });
 
-test('[LINK-8] a tab that asks for the keeper does not wait for devices that it cannot reach', async () => {
+test('a tab that asks for the keeper does not wait for devices that it cannot reach', async () => {
   server.welcome = { keeper, peers };
   await using store = await open({ room: 'asking', keep: 'auto', signal: AbortSignal.timeout(10_000) });
   expect(alarmOf(store)).toBeUndefined();
@@ -33,13 +33,13 @@ test('[LINK-8] a tab that asks for the keeper does not wait for devices that it 
 test.each([
   ['no alarm by default', {}, undefined],
   ['an alarm if it is not to be kept', { keep: false }, expect.stringMatching(advice)],
-])('[LINK-8] [SEAL-10] a room with hidden names has %s', async (room, options, alarm) => {
+])('a room with hidden names has %s', async (room, options, alarm) => {
   server.welcome = { keeper };
   await using store = await open({ room, secret: createSealedSecret(), ...options });
   expect(alarmOf(store)).toEqual(alarm);
 });
 
-test('[LINK-8] a node opens with its data after the server has lost its keeper, and says what to do', async () => {
+test('a node opens with its data after the server has lost its keeper, and says what to do', async () => {
   server.welcome = { keeper };
   const before = await open({ room: 'lost' });
   await before.put('k', 'tea');
@@ -50,7 +50,7 @@ test('[LINK-8] a node opens with its data after the server has lost its keeper, 
   await expect.poll(() => alarmOf(store)).toMatch(advice);
 });
 
-test('[LINK-8] two tabs of the browser link without the keeper', async () => {
+test('two tabs of the browser link without the keeper', async () => {
   vi.stubGlobal('BroadcastChannel', FakeChannel);
   server.welcome = { keeper };
   await using one = await open({ room: 'two' });

@@ -67,7 +67,7 @@ test('[FILE-1] export and import fail in a room without other nodes', async () =
   }
 });
 
-test('[FILE-5] [FILE-6] a backup in a file is counted, tried and restored', async () => {
+test('a backup in a file is counted, tried and restored', async () => {
   const link = linkTo('pantry');
   await using pantry = await openRoom('pantry');
   for (const key of ['cart/größe', 'cart/\u009b', 'note', 'same']) await pantry.put(key, 'good');
@@ -95,7 +95,7 @@ test('[FILE-5] [FILE-6] a backup in a file is counted, tried and restored', asyn
 
 const read = (name: string) => readFile(join(folder, name), 'utf8');
 
-test('[FILE-10] an incomplete or empty export leaves the last backup as it is', async () => {
+test('an incomplete or empty export leaves the last backup as it is', async () => {
   const exportTo = (name: string) => tabring(['export', linkTo('attic'), name]);
   const refused = { said: expect.stringContaining('attic.jsonl was not replaced'), code: 1 };
   await writeFile(join(folder, 'attic.jsonl'), 'the last backup');
@@ -114,7 +114,7 @@ test('[FILE-10] an incomplete or empty export leaves the last backup as it is', 
   for (const name of ['attic.jsonl.incomplete', 'new.jsonl']) expect(await read(name)).toMatch(/"incomplete":true}\n$/);
 }, 120_000);
 
-test('[FILE-10] an export that lacks a file replaces the last backup, and keeps the files that this has', async () => {
+test('an export that lacks a file replaces the last backup, and keeps the files that this has', async () => {
   const exportTo = (room: string) => tabring(['export', linkTo(room), 'cellar.jsonl']);
   await using cellar = await openRoom('cellar');
   const photo = await openFiles(cellar).put(new File([new Uint8Array(300_000).fill(7)], 'old.jpg'));
@@ -136,7 +136,7 @@ test('[FILE-10] an export that lacks a file replaces the last backup, and keeps 
   expect((await openFiles(porch).get(photo)).size).toBe(300_000);
 }, 120_000);
 
-test('[FILE-6] an import succeeds if one node of two is there, and a file of another kind takes one line', async () => {
+test('an import succeeds if one node of two is there, and a file of another kind takes one line', async () => {
   await using kept = await openRoom('night');
   await (await openNode(linkTo('night'), { join: 'now' })).close();
   const [stored, other] = await Promise.all([

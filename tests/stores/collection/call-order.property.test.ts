@@ -129,7 +129,7 @@ async function pause(length: string | number): Promise<void> {
 test.each([
   ['without a schema', false],
   ['with an asynchronous schema', true],
-])('[API-31] calls that follow the rule of the guide have the effect of their order, %s', async (_, hasSchema) => {
+])('calls that follow the rule of the guide have the effect of their order, %s', async (_, hasSchema) => {
   const { map, newId, edit, awaitAnswers, outcomeOf } = await setUp(hasSchema);
   const programs = fc.oneof(anyCalls, callsOf('update', 'drop'), callsOf('set', 'patch', 'increment', 'delete'));
   const property = fc.property(programs, fc.boolean(), async (program, exists) => {
@@ -151,7 +151,7 @@ test.each([
 test.each([
   ['without a schema', false],
   ['with an asynchronous schema', true],
-])('[DEL-13] a delete and the calls before it leave the write that follows, %s', async (_, hasSchema) => {
+])('a delete and the calls before it leave the write that follows, %s', async (_, hasSchema) => {
   const { newId, call, outcomeOf } = await setUp(hasSchema);
   const callOf = (...kinds: Kind[]) => fc.record({ kind: fc.constantFrom(...kinds), gap });
   const deleting = fc.oneof(
@@ -180,26 +180,21 @@ test.each([
   ['a quick connection', 30, false],
   ['a slow connection', 300, false],
   ['a slow connection, with an asynchronous schema', 300, true],
-])(
-  '[API-31] [COLL-34] edits of an item that has not loaded have the effect of their order on %s',
-  async (_, ms, hasSchema) => {
-    const { map, newId, arrivingId, edit, awaitAnswers, shownOn } = await setUp(hasSchema, ms, ms);
-    // A set that comes first reads nothing, so it is concurrent with the item that is on its way.
-    const first = editOf('delete', 'delete', 'patch', 'increment', 'seed');
-    const rest = fc.array(editOf('set', 'set', 'patch', 'increment', 'delete', 'seed'), { minLength: 1, maxLength: 4 });
-    const property = fc.property(first, rest, fc.nat(3), async (head, tail, luck) => {
-      const id = await (luck > 0 ? arrivingId() : newId(false));
-      const made: { outcome: Promise<string>; expected: string }[] = [];
-      for (const { kind, gap } of [head, ...tail]) {
-        if (made.length > 0) await awaitAnswers(kind, head.kind);
-        made.push(edit(kind, id, made.length + 1));
-        await pause(gap);
-      }
-      expect(await within(Promise.all(made.map(({ outcome }) => outcome)))).toEqual(
-        made.map(({ expected }) => expected),
-      );
-      expect(await shownOn(id)).toEqual([map.get(id), map.get(id)]);
-    });
-    await fc.assert(property, { seed: 1, numRuns: 60 });
-  },
-);
+])('edits of an item that has not loaded have the effect of their order on %s', async (_, ms, hasSchema) => {
+  const { map, newId, arrivingId, edit, awaitAnswers, shownOn } = await setUp(hasSchema, ms, ms);
+  // A set that comes first reads nothing, so it is concurrent with the item that is on its way.
+  const first = editOf('delete', 'delete', 'patch', 'increment', 'seed');
+  const rest = fc.array(editOf('set', 'set', 'patch', 'increment', 'delete', 'seed'), { minLength: 1, maxLength: 4 });
+  const property = fc.property(first, rest, fc.nat(3), async (head, tail, luck) => {
+    const id = await (luck > 0 ? arrivingId() : newId(false));
+    const made: { outcome: Promise<string>; expected: string }[] = [];
+    for (const { kind, gap } of [head, ...tail]) {
+      if (made.length > 0) await awaitAnswers(kind, head.kind);
+      made.push(edit(kind, id, made.length + 1));
+      await pause(gap);
+    }
+    expect(await within(Promise.all(made.map(({ outcome }) => outcome)))).toEqual(made.map(({ expected }) => expected));
+    expect(await shownOn(id)).toEqual([map.get(id), map.get(id)]);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
+});

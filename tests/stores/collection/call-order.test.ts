@@ -8,7 +8,7 @@ import { spyOnPuts } from '../../../src/collection/puts.fixture.ts';
 import { orderLimits } from '../../../src/store/requests/write-order.ts';
 import { isolate, ring, stranger, until, within } from '../../../src/store/store.fixture.ts';
 
-test('[API-31] a delete that is aborted while it waits for an update deletes nothing', async () => {
+test('a delete that is aborted while it waits for an update deletes nothing', async () => {
   const { store } = await slowPair(100);
   const aborter = new AbortController();
   const calls = [store.update('cart', () => ['tea']), store.delete('cart', { signal: aborter.signal })];
@@ -17,7 +17,7 @@ test('[API-31] a delete that is aborted while it waits for an update deletes not
   expect((await within(store.get('cart'))).values).toEqual([['tea']]);
 });
 
-test('[DEL-13] a delete removes a version that the tab did not know, and leaves the later put', async () => {
+test('a delete removes a version that the tab did not know, and leaves the later put', async () => {
   const { store, other } = await slowPair(100);
   await within(other.put('cart', ['tea']));
   const calls = [store.update('cart', (carts) => [...carts.flat(), 'rum']), store.delete('cart')];
@@ -25,7 +25,7 @@ test('[DEL-13] a delete removes a version that the tab did not know, and leaves 
   expect((await within(other.get('cart'))).values).toEqual([['milk']]);
 });
 
-test('[DEL-13] a delete leaves the edit that another device has made of a later write', async () => {
+test('a delete leaves the edit that another device has made of a later write', async () => {
   const { store, other } = await slowPair(100);
   const [mine, theirs] = [await todosOf(store), await todosOf(other)];
   const earlier = Array.from({ length: 10 }, () => store.update('todo/1', () => expect.fail()).catch(() => undefined));
@@ -36,7 +36,7 @@ test('[DEL-13] a delete leaves the edit that another device has made of a later 
   expect([mine.get('1'), theirs.get('1')]).toEqual(Array(2).fill({ ...tea, done: true }));
 });
 
-test('[DEL-4] [DEL-13] a delete that finds only a later put still says that the owners are away', async () => {
+test('[DEL-4] a delete that finds only a later put still says that the owners are away', async () => {
   const { opened } = await ring(4);
   const store = stranger(opened, 'list');
   isolate(opened, store);
@@ -44,7 +44,7 @@ test('[DEL-4] [DEL-13] a delete that finds only a later put still says that the 
   expect(outcomes).toMatchObject([{ reason: expect.any(UnreachableError) }, { status: 'fulfilled' }]);
 });
 
-test('[COLL-34] offline, a delete of an unknown item says under if a set follows at once, and rejects otherwise', async () => {
+test('offline, a delete of an unknown item says under if a set follows at once, and rejects otherwise', async () => {
   const { opened } = await ring(4);
   const store = stranger(opened, 'todo/1');
   const list = await todosOf(store);
@@ -69,7 +69,7 @@ async function inTunnel() {
   return { store, drafts, list, written };
 }
 
-test("[COLL-34] a delete's read holds up neither a set of its item nor the deletes after that", async () => {
+test("a delete's read holds up neither a set of its item nor the deletes after that", async () => {
   const { drafts, list, written } = await inTunnel();
   const edits: Promise<unknown>[] = [drafts.delete('draft')];
   await vi.advanceTimersByTimeAsync(10);
@@ -80,7 +80,7 @@ test("[COLL-34] a delete's read holds up neither a set of its item nor the delet
   expect(drafts.get('draft')).toEqual(tea);
 });
 
-test('[COLL-34] edits after a delete and a set show at once, and do not wait for the read', async () => {
+test('edits after a delete and a set show at once, and do not wait for the read', async () => {
   const { drafts, written } = await inTunnel();
   const edits = [drafts.delete('draft'), drafts.set('draft', tea), drafts.patch('draft', { likes: 1 })];
   expect(drafts.get('draft')).toEqual({ ...tea, likes: 1 });
@@ -89,7 +89,7 @@ test('[COLL-34] edits after a delete and a set show at once, and do not wait for
   await within(Promise.allSettled(edits));
 });
 
-test('[COLL-33] an edit that waits for a read holds up the deletes of other items only for a moment', async () => {
+test('an edit that waits for a read holds up the deletes of other items only for a moment', async () => {
   const { drafts, list, written } = await inTunnel();
   const outcomes = Promise.allSettled([drafts.patch('missing', { done: true }), list.delete('1')]);
   await vi.advanceTimersByTimeAsync(orderLimits.checkMs - 20);
@@ -99,7 +99,7 @@ test('[COLL-33] an edit that waits for a read holds up the deletes of other item
   await within(outcomes);
 });
 
-test('[COLL-34] a set shows and is stored at once, and the edits of fields that have waited share its receipt', async () => {
+test('a set shows and is stored at once, and the edits of fields that have waited share its receipt', async () => {
   const { drafts, written } = await inTunnel();
   const edits = [drafts.patch('missing', { done: true }), drafts.increment('missing', 'likes')];
   await vi.advanceTimersByTimeAsync(100);
@@ -111,7 +111,7 @@ test('[COLL-34] a set shows and is stored at once, and the edits of fields that 
   expect([drafts.get('missing'), drafts.snapshot().pending]).toEqual([tea, 0]);
 });
 
-test('[COLL-34] edits of fields go on waiting for their item if the set behind them is refused', async () => {
+test('edits of fields go on waiting for their item if the set behind them is refused', async () => {
   const { store, other, line } = await slowPair(0, 3000);
   const [mine, theirs] = [await todosOf(store), await todosOf(other)];
   line.ms = 3000;
@@ -127,7 +127,7 @@ test('[COLL-34] edits of fields go on waiting for their item if the set behind t
   expect(mine.get('1')).toEqual({ ...tea, likes: 2 });
 });
 
-test('[COLL-34] [COLL-12] a seed and the edits around it show at once, and share one put', async () => {
+test('a seed and the edits around it show at once, and share one put', async () => {
   const { store, drafts, written } = await inTunnel();
   const put = spyOnPuts(store);
   const edits = [drafts.increment('1', 'likes'), drafts.seed('1', tea), drafts.patch('1', { done: true })];
@@ -137,7 +137,7 @@ test('[COLL-34] [COLL-12] a seed and the edits around it show at once, and share
   await within(Promise.all(edits));
 });
 
-test('[COLL-34] a seed is written even if the set after it is refused', async () => {
+test('a seed is written even if the set after it is refused', async () => {
   const { store, drafts, written } = await inTunnel();
   const tooLong = { ...tea, title: 'x'.repeat(collectionLimits.itemBytes) };
   const outcomes = await within(Promise.allSettled([drafts.seed('1', tea), drafts.set('1', tooLong), store.close()]));
@@ -155,7 +155,7 @@ test('[COLL-14] a seed of an item that is on its way resolves with undefined, wh
   await within(setting);
 });
 
-test('[COLL-34] an edit of fields is made when its item comes, though its read has no answer yet', async () => {
+test('an edit of fields is made when its item comes, though its read has no answer yet', async () => {
   const { store, other, line } = await slowPair(0);
   const [mine, theirs] = [await todosOf(store), await todosOf(other)];
   line.ms = 3000;
@@ -177,7 +177,7 @@ test('[COLL-8] a delete that waits for an earlier edit leaves what another devic
   expect([mine.get('1'), theirs.get('1')]).toEqual(Array(2).fill({ ...tea, done: true }));
 });
 
-test('[COLL-45] a set that is called with a paced edit resolves while a fake clock stands still', async () => {
+test('a set that is called with a paced edit resolves while a fake clock stands still', async () => {
   const list = await todosOf((await ring(1)).a);
   const first = list.set('1', tea);
   await Promise.resolve();

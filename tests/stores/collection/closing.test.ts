@@ -29,7 +29,7 @@ const calls = {
   increment: (app: App) => ['stock/tea', app.placeOf('stock/')[0].increment('tea', 'count')],
 } satisfies Record<string, (app: App, n: number) => [string, Promise<unknown>]>;
 
-test('[API-33] [SYNC-2] [SYNC-15] each called write counts as not saved, outlasts a close, and stays unsynced', async () => {
+test('[SYNC-2] each called write counts as not saved, outlasts a close, and stays unsynced', async () => {
   const step = fc.record({
     kind: fc.constantFrom('put', 'update', 'set', 'increment'),
     pauseMs: fc.constantFrom(undefined, 0, 200),
@@ -61,23 +61,20 @@ test('[API-33] [SYNC-2] [SYNC-15] each called write counts as not saved, outlast
   await fc.assert(property, { seed: Number(process.env.SEEDS_FROM ?? 1), numRuns: Number(process.env.SEEDS ?? 20) });
 }, 300_000);
 
-test.each([1500, 2 * flushMs])(
-  '[API-33] a close waits for a long import on a disk whose commits take %i ms',
-  async (ms) => {
-    const { app, onDisk } = await troubledDevice('silent', {});
-    app.storage.commitMs = ms;
-    const keys = Array.from({ length: 800 }, (_, id) => `sales/${id}`);
-    for (const key of keys)
-      app
-        .placeOf(key)[0]
-        .set(app.placeOf(key)[1], { count: 1 })
-        .catch(() => undefined);
-    await within(app.store.close(), 600_000);
-    expect(Object.values(onDisk(keys)).filter(Boolean)).toHaveLength(keys.length);
-  },
-);
+test.each([1500, 2 * flushMs])('a close waits for a long import on a disk whose commits take %i ms', async (ms) => {
+  const { app, onDisk } = await troubledDevice('silent', {});
+  app.storage.commitMs = ms;
+  const keys = Array.from({ length: 800 }, (_, id) => `sales/${id}`);
+  for (const key of keys)
+    app
+      .placeOf(key)[0]
+      .set(app.placeOf(key)[1], { count: 1 })
+      .catch(() => undefined);
+  await within(app.store.close(), 600_000);
+  expect(Object.values(onDisk(keys)).filter(Boolean)).toHaveLength(keys.length);
+});
 
-test('[API-33] a close gives up on a disk that has stopped, and the writes reject', async () => {
+test('a close gives up on a disk that has stopped, and the writes reject', async () => {
   const { app } = await troubledDevice('offline', {});
   app.storage.commitMs = 3_600_000;
   const errors = [calls.set(app, 1), calls.update(app), calls.update(app)].map(([, written]) =>
@@ -88,7 +85,7 @@ test('[API-33] a close gives up on a disk that has stopped, and the writes rejec
   expect(await errors[0]).toBeInstanceOf(ClosedError);
 });
 
-test('[API-33] a close does not wait for writes that are called after it', async () => {
+test('a close does not wait for writes that are called after it', async () => {
   const { app } = await troubledDevice('slow', {});
   let n = 0;
   const writing = setInterval(() => calls.put(app, ++n)[1].catch(() => undefined), 50);
@@ -96,14 +93,14 @@ test('[API-33] a close does not wait for writes that are called after it', async
   await within(app.store.close(), 2000).finally(() => clearInterval(writing));
 });
 
-test('[API-33] a close waits for a file', async () => {
+test('a close waits for a file', async () => {
   const { app } = await troubledDevice('offline', {});
   app.storage.commitMs = 1500;
   const stored = openFiles(app.store).put(new Blob(['photo']));
   await within(Promise.all([app.store.close(), stored]));
 });
 
-test('[API-33] [SYNC-15] a component’s edit counts while its collection opens, and a close waits for it', async () => {
+test('a component’s edit counts while its collection opens, and a close waits for it', async () => {
   const { app, onDisk } = await troubledDevice('offline', {});
   const shared = SharedCollection.of({ store: app.store, prefix: 'notes/', options: {} });
   const edited = shared.edit((notes) => notes.set('first', { count: 1 }));

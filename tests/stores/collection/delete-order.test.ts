@@ -25,7 +25,7 @@ async function listAndArchive(items: readonly string[], options?: CollectionOpti
   return { store, list, archive, written, overtaken };
 }
 
-test('[COLL-33] many deletes follow the many sets before them, and leave a few at a time', async () => {
+test('many deletes follow the many sets before them, and leave a few at a time', async () => {
   const { store, list, archive, overtaken } = await listAndArchive(ids);
   const put = spyOnPuts(store);
   const edits = [...ids.map((id) => archive.set(id, tea)), ...ids.map((id) => list.delete(id))];
@@ -35,7 +35,7 @@ test('[COLL-33] many deletes follow the many sets before them, and leave a few a
   expect(overtaken()).toEqual([]);
 });
 
-test('[COLL-33] [COLL-12] a collection that closes sends the writes before its deletes too', async () => {
+test('a collection that closes sends the writes before its deletes too', async () => {
   const { store, list, archive, overtaken } = await listAndArchive(ids);
   const put = spyOnPuts(store);
   const edits = ids.toReversed().flatMap((id) => [archive.set(id, tea), list.delete(id)]);
@@ -45,7 +45,7 @@ test('[COLL-33] [COLL-12] a collection that closes sends the writes before its d
   expect(overtaken()).toEqual([]);
 });
 
-test('[COLL-33] a single delete of an item or a plain key does not pass the backlog', async () => {
+test('a single delete of an item or a plain key does not pass the backlog', async () => {
   const { store, list, archive, written } = await listAndArchive(['1']);
   const { context } = await within(store.get('plain'));
   const edits = ids.map((id) => archive.set(id, tea));
@@ -54,7 +54,7 @@ test('[COLL-33] a single delete of an item or a plain key does not pass the back
   for (const key of ['list/1', 'plain']) expect(written.indexOf(key)).toBeGreaterThan(last);
 });
 
-test('[COLL-33] a delete waits for an edit in its pause, and for one that a schema checks', async () => {
+test('a delete waits for an edit in its pause, and for one that a schema checks', async () => {
   const slowly = () => new Promise((resolve) => setTimeout(resolve, 20, true));
   const schema = z.object({ title: z.string(), done: z.boolean(), likes: z.number() }).refine(slowly);
   const { list, archive, written } = await listAndArchive(['1', '2', '3'], { schema });
@@ -68,7 +68,7 @@ test('[COLL-33] a delete waits for an edit in its pause, and for one that a sche
   expect(written).toEqual(['list/2', 'list/2', 'list/3']);
 });
 
-test('[COLL-33] an item that moves twice is in its last place before it leaves the first', async () => {
+test('an item that moves twice is in its last place before it leaves the first', async () => {
   const { store, list, archive, written } = await listAndArchive(['1']);
   const trash = await todosOf(store, {}, 'trash/');
   const edits = [archive.set('1', tea), list.delete('1'), trash.set('1', tea), archive.delete('1')];
@@ -77,7 +77,7 @@ test('[COLL-33] an item that moves twice is in its last place before it leaves t
   expect(written[0]).toBe('trash/1');
 });
 
-test('[COLL-33] a delete waits neither for later edits, nor for earlier ones that have failed', async () => {
+test('a delete waits neither for later edits, nor for earlier ones that have failed', async () => {
   const { store, list, archive, written } = await listAndArchive(['1']);
   spyOnPuts(store).mockImplementationOnce(failWith(new StorageError('full')));
   const failing = [archive.set('full', tea), archive.patch('missing', {}), archive.set('no item', [] as never)];
@@ -92,7 +92,7 @@ const checkedBy = (check: () => Promise<unknown>) => ({
 });
 const slow = checkedBy(() => new Promise((resolve) => setTimeout(resolve, 6000)));
 
-test('[COLL-33] a slow schema holds up the deletes of another list only for a moment', async () => {
+test('a slow schema holds up the deletes of another list only for a moment', async () => {
   const { list, archive, written } = await listAndArchive(['1'], slow);
   const patch = list.patch('1', { likes: 1 });
   const checked = archive.set('1', tea);
@@ -101,7 +101,7 @@ test('[COLL-33] a slow schema holds up the deletes of another list only for a mo
   await within(checked);
 });
 
-test('[COLL-33] a delete follows an edit whose slow schema has ended', async () => {
+test('a delete follows an edit whose slow schema has ended', async () => {
   let release = (): void => undefined;
   const gate = new Promise<void>((resolve) => {
     release = resolve;
@@ -124,7 +124,7 @@ test('[COLL-33] a delete follows an edit whose slow schema has ended', async () 
   expect(written.at(-1)).toBe('list/1');
 });
 
-test('[COLL-33] a read sees a delete that waits for a schema', async () => {
+test('a read sees a delete that waits for a schema', async () => {
   const { store, list, archive } = await listAndArchive(
     ['1'],
     checkedBy(() => new Promise((resolve) => setTimeout(resolve, 300))),
@@ -135,7 +135,7 @@ test('[COLL-33] a read sees a delete that waits for a schema', async () => {
   await within(Promise.all(edits));
 });
 
-test('[COLL-33] a schema may await the delete of a plain key', async () => {
+test('a schema may await the delete of a plain key', async () => {
   const { store, archive } = await listAndArchive(
     [],
     checkedBy((): Promise<unknown> => store.delete('plain')),
@@ -143,7 +143,7 @@ test('[COLL-33] a schema may await the delete of a plain key', async () => {
   await within(archive.set('1', tea), orderLimits.checkMs + 100);
 });
 
-test('[COLL-33] a plain delete keeps its place before a get and a close', async () => {
+test('a plain delete keeps its place before a get and a close', async () => {
   const { store, list } = await listAndArchive([]);
   const { context } = await within(store.get('plain'));
   const edits = [list.set('1', tea), store.delete('plain', { context })];
@@ -152,13 +152,13 @@ test('[COLL-33] a plain delete keeps its place before a get and a close', async 
   await within(Promise.all([store.close(), ...edits]));
 });
 
-test('[COLL-33] a close that waits for edits also waits for the plain deletes behind them', async () => {
+test('a close that waits for edits also waits for the plain deletes behind them', async () => {
   const { store, list } = await listAndArchive([]);
   const edits = [list.set('1', tea), store.delete('plain'), ...ids.map((id) => store.delete(`plain/${id}`))];
   await within(Promise.all([store.close(), ...edits]));
 });
 
-test('[COLL-33] [COLL-3] deletes in a loop make no put for each edit, and those of Yjs leave the backlog alone', async () => {
+test('deletes in a loop make no put for each edit, and those of Yjs leave the backlog alone', async () => {
   const { store, list, archive } = await listAndArchive(['1']);
   const { context } = await within(store.get('yjs/note/1'));
   const put = spyOnPuts(store);
@@ -176,7 +176,7 @@ test.each([
   ['that is stored', '1', 0],
   ['that is stored, in a later task', '1', 1],
   ['that does not exist, in a later task', '2', 1],
-])('[COLL-33] a waiting delete and a later plain put of an item %s leave only the new value', async (_, id, ms) => {
+])('a waiting delete and a later plain put of an item %s leave only the new value', async (_, id, ms) => {
   const { store, list, archive, written } = await listAndArchive(['1']);
   const coffee = { title: 'Coffee' };
   void archive.set('paused', tea);

@@ -16,13 +16,13 @@ async function firstVisit(ms: number) {
   return store;
 }
 
-test('[COLL-36] a first visit opens with the items of the room', async () => {
+test('a first visit opens with the items of the room', async () => {
   const store = await firstVisit(100);
   const opened = await within(openCollection(store, 'todo/').then((todos) => todos.snapshot()));
   expect([opened.status, opened.items.size]).toEqual(['live', 50]);
 });
 
-test('[COLL-36] a first visit on a slow connection opens after `firstLoadMs`, and says that it is loading', async () => {
+test('a first visit on a slow connection opens after `firstLoadMs`, and says that it is loading', async () => {
   const store = await firstVisit(5000);
   const opened = vi.fn();
   void openCollection(store, 'todo/').then((todos) => opened(todos.snapshot().status));
@@ -32,7 +32,7 @@ test('[COLL-36] a first visit on a slow connection opens after `firstLoadMs`, an
   expect(opened).toHaveBeenCalledWith('loading');
 });
 
-test('[COLL-36] an opening that waits rejects when its store closes', async () => {
+test('an opening that waits rejects when its store closes', async () => {
   const store = await firstVisit(5000);
   const opening = openCollection(store, 'todo/').catch((error: unknown) => error);
   await vi.advanceTimersByTimeAsync(100);
@@ -40,12 +40,12 @@ test('[COLL-36] an opening that waits rejects when its store closes', async () =
   expect(await opening).toBeInstanceOf(ClosedError);
 });
 
-test('[COLL-36] the list of a component opens at once, so that its edits do not wait', async () => {
+test('the list of a component opens at once, so that its edits do not wait', async () => {
   const todos = await openLiveCollection(await firstVisit(5000), 'todo/', {});
   expect(todos.snapshot().status).toBe('loading');
 });
 
-test('[COLL-36] a returning device opens at once, also with an empty list', async () => {
+test('a returning device opens at once, also with an empty list', async () => {
   const { hub, a, b, disks } = await ring(2);
   await todosOf(b);
   await within(b.close());
@@ -54,7 +54,7 @@ test('[COLL-36] a returning device opens at once, also with an empty list', asyn
   expect(todos.snapshot().status).toBe('loading');
 });
 
-test('[COLL-36] a new room, and a device that reaches no other, open at once', async () => {
+test('a new room, and a device that reaches no other, open at once', async () => {
   const { hub, a } = await ring(1);
   await openCollection(a, 'first/');
   const b = await open(hub, newDisk());
@@ -63,14 +63,14 @@ test('[COLL-36] a new room, and a device that reaches no other, open at once', a
   expect((await openCollection(b, 'second/')).snapshot().status).toBe('loading');
 });
 
-test('[COLL-36] stores in memory load a list while a fake clock stands still', async () => {
+test('stores in memory load a list while a fake clock stands still', async () => {
   const { hub, a } = await ring(1);
   await within((await todosOf(a)).set('1', tea));
   const todos = await openCollection<Todo>(await open(hub), 'todo/');
   expect(todos.get('1')).toEqual(tea);
 });
 
-test('[COLL-36] a store waits `firstLoadMs` in all, however many lists it opens', async () => {
+test('a store waits `firstLoadMs` in all, however many lists it opens', async () => {
   const store = await firstVisit(5000);
   const opened = vi.fn();
   const openAll = async () => {

@@ -33,7 +33,7 @@ async function idsAtOpening(store: Store<Uint8Array>, prefix = 'todo/'): Promise
   return ids;
 }
 
-test('[COLL-2] a collection opens with the stored items of its prefix, room, app, server and secret', async () => {
+test('a collection opens with the stored items of its prefix, room, app, server and secret', async () => {
   const first = await open({ room: 'one' });
   const todos = await openCollection(first, 'todo/');
   const edits = [todos.set('kept', {}), todos.set('deleted', {}).then(() => todos.delete('deleted'))];
@@ -49,7 +49,7 @@ test('[COLL-2] a collection opens with the stored items of its prefix, room, app
   }
 });
 
-test('[COLL-2] a collection opens with what has changed while it was closed, and puts nothing', async () => {
+test('a collection opens with what has changed while it was closed, and puts nothing', async () => {
   const store = await open({ room: 'corrected' });
   await fill(store, 3);
   await store.delete('todo/1');
@@ -57,7 +57,7 @@ test('[COLL-2] a collection opens with what has changed while it was closed, and
   expect([await idsAtOpening(store), put.mock.calls]).toEqual([['0', '2'], []]);
 });
 
-test('[COLL-2] a collection opens with all of many items, also under a new secret', async () => {
+test('a collection opens with all of many items, also under a new secret', async () => {
   const first = await open({ room: 'secret', secret: createSecret() });
   await fill(first, 600);
   const secret = await first.rotate();
@@ -77,7 +77,7 @@ test('[STO-7] a collection opens without a read for each small item', async () =
   expect(new Set(keys)).toEqual(new Set(['todo/large']));
 });
 
-test('[COLL-3] [COLL-12] a long import begins with few puts, and closing the store saves all of it', async () => {
+test('a long import begins with few puts, and closing the store saves all of it', async () => {
   const store = await open({ room: 'import' });
   const todos = await openCollection(store, 'todo/');
   const put = spyOnPuts(store);
@@ -88,7 +88,7 @@ test('[COLL-3] [COLL-12] a long import begins with few puts, and closing the sto
   expect(await idsAtOpening(await open({ room: 'import' }))).toHaveLength(600);
 });
 
-test('[COLL-3] a get and a list of keys do not overtake a long import', async () => {
+test('a get and a list of keys do not overtake a long import', async () => {
   const store = await open({ room: 'read' });
   const todos = await openCollection(store, 'todo/');
   const add = async (name: string) => {
@@ -104,7 +104,7 @@ test('[COLL-3] a get and a list of keys do not overtake a long import', async ()
 
 const pageEvents = ['visibilitychange', 'beforeunload', 'pagehide'];
 
-test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (type) => {
+test.each(pageEvents)('a page sends its edits at once at %s', async (type) => {
   const page = Object.assign(document, { hidden: true });
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
   vi.stubGlobal('removeEventListener', page.removeEventListener.bind(page));
@@ -122,7 +122,7 @@ test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (t
   expect([todos.get('1'), todos.conflicts('1')]).toEqual([{ title: 'te' }, {}]);
 });
 
-test('[COLL-3] a page that returns paces its edits again, also if its lists have closed meanwhile', async () => {
+test('a page that returns paces its edits again, also if its lists have closed meanwhile', async () => {
   vi.stubGlobal('addEventListener', document.addEventListener.bind(document));
   vi.stubGlobal('removeEventListener', document.removeEventListener.bind(document));
   const store = await open({ room: 'returning' });

@@ -25,13 +25,13 @@ async function slowStore() {
   return { store: await open(hub, disk, options), disk, opening };
 }
 
-test('[COLL-2] a collection waits for the items of a slow disk', async () => {
+test('a collection waits for the items of a slow disk', async () => {
   const { store } = await slowStore();
   const items = openCollection(store, 'todo/').then((todos) => [...todos.snapshot().items.values()]);
   expect(await within(items, 60_000)).toEqual([tea]);
 });
 
-test('[COLL-2] a collection whose disk fails opens, and says that it is loading', async () => {
+test('a collection whose disk fails opens, and says that it is loading', async () => {
   const { store, disk, opening } = await slowStore();
   opening.mockRejectedValue(new Error('the database is gone'));
   disk.lose();

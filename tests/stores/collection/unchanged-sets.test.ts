@@ -20,7 +20,7 @@ test.each([
   ['without a schema', {}],
   ['with an asynchronous schema', { schema: schema.refine(async () => true) }],
   ['with migrate', { migrate: (item: object) => ({ tags: [], ...item }) }],
-])('[COLL-32] an offline tab that saves all items brings no deleted one back, %s', async (_, options) => {
+])('an offline tab that saves all items brings no deleted one back, %s', async (_, options) => {
   const { opened, a, b } = await ring(2);
   const [laptop, phone] = [await todosOf(a), await todosOf(b, options)];
   await within(Promise.all([laptop.set('set', tea), laptop.seed('seeded', tea), laptop.patch('seeded', { likes: 1 })]));
@@ -32,7 +32,7 @@ test.each([
   for (const todos of [laptop, phone]) await until(() => `${[...todos.snapshot().items.keys()]}` === 'new');
 });
 
-test('[COLL-32] a set whose author could not see the item is an edit, even if the item was equal', async () => {
+test('a set whose author could not see the item is an edit, even if the item was equal', async () => {
   const { opened, a, b } = await ring(2);
   const [laptop, phone] = [await todosOf(a), await todosOf(b)];
   await within(laptop.set('1', tea));
@@ -45,7 +45,7 @@ test('[COLL-32] a set whose author could not see the item is an edit, even if th
   await until(() => laptop.get('1') !== undefined);
 });
 
-test('[COLL-32] [COLL-6] an unchanged set keeps a conflict, and a patch of the same value ends it', async () => {
+test('[COLL-6] an unchanged set keeps a conflict, and a patch of the same value ends it', async () => {
   const { opened, a, b } = await ring(2);
   const [one, two] = [await todosOf(a), await todosOf(b)];
   isolate(opened, b);
@@ -58,7 +58,7 @@ test('[COLL-32] [COLL-6] an unchanged set keeps a conflict, and a patch of the s
   expect(one.conflicts('1')).toEqual({});
 });
 
-test('[COLL-32] an unchanged set shares the receipt of the put under way, and writes if that put fails', async () => {
+test('an unchanged set shares the receipt of the put under way, and writes if that put fails', async () => {
   const { a } = await ring(1);
   const todos = await todosOf(a);
   const put = spyOnPuts(a);
@@ -76,7 +76,7 @@ test('[COLL-32] an unchanged set shares the receipt of the put under way, and wr
   expect(todos.snapshot().pending).toBe(0);
 });
 
-test('[COLL-32] a set writes an empty item, and one that was just deleted or changed', async () => {
+test('a set writes an empty item, and one that was just deleted or changed', async () => {
   const { a } = await ring(1);
   const todos = await todosOf(a);
   await within(Promise.all([todos.set('empty', {} as Todo), todos.set('1', tea), todos.set('2', tea)]));
@@ -90,7 +90,7 @@ test('[COLL-32] a set writes an empty item, and one that was just deleted or cha
 });
 
 test.each([1, 3])(
-  '[COLL-32] in a ring of %i, a set writes an item that the tab has just deleted in another way',
+  'in a ring of %i, a set writes an item that the tab has just deleted in another way',
   async (size) => {
     vi.spyOn(console, 'warn').mockReturnValue();
     const { a } = await ring(size);
@@ -104,7 +104,7 @@ test.each([1, 3])(
   },
 );
 
-test('[COLL-32] the receipt of an unchanged set has the context of the item, and says whether it is kept', async () => {
+test('the receipt of an unchanged set has the context of the item, and says whether it is kept', async () => {
   const server = new Server();
   const store = await server.tab({ keep: true });
   const todos = await todosOf(store);
@@ -121,7 +121,7 @@ test('[COLL-32] the receipt of an unchanged set has the context of the item, and
   await until(() => todos.get('1') === undefined);
 });
 
-test('[COLL-32] a set writes an item whose delete is pending elsewhere in the store', async () => {
+test('a set writes an item whose delete is pending elsewhere in the store', async () => {
   vi.spyOn(console, 'warn').mockReturnValue();
   const { a } = await ring(1);
   const [todos, other] = [await todosOf(a), await todosOf(a)];
@@ -143,7 +143,7 @@ test('[COLL-32] a set writes an item whose delete is pending elsewhere in the st
   }
 });
 
-test('[COLL-32] an unchanged set is under quorum on a full disk, and offline', async () => {
+test('an unchanged set is under quorum on a full disk, and offline', async () => {
   const [hub, disk] = [new MemoryHub(), newDisk()];
   const opened = [await open(hub, disk), await open(hub)] as const;
   const [one, two] = [await todosOf(opened[0]), await todosOf(opened[1])];
@@ -160,7 +160,7 @@ test('[COLL-32] an unchanged set is under quorum on a full disk, and offline', a
   expect(await within(two.set('1', tea))).toMatchObject({ quorum: 'under', acks: [idOf(opened[1])] });
 });
 
-test('[COLL-32] [COLL-49] a set that equals a seed or its base writes nothing, even after a delete', async () => {
+test('[COLL-49] a set that equals a seed or its base writes nothing, even after a delete', async () => {
   const { a } = await ring(1);
   const todos = await todosOf(a);
   await within(Promise.all([todos.seed('seeded', tea), todos.set('gone', tea)]));

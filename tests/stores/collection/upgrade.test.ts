@@ -154,7 +154,7 @@ describe('after both versions have edited renamed fields', () => {
     return { old, newer: await todosOf(b, options), reopened };
   }
 
-  test.each([true, false])('[COLL-16] [COLL-17] an undo brings back both edits; delete awaited: %s', async (awaits) => {
+  test.each([true, false])('[COLL-17] an undo brings back both edits; delete awaited: %s', async (awaits) => {
     const { old, newer, reopened } = await openVersions();
     await within(Promise.all([newer.increment('tea', 'likes', 10), newer.add('tea', 'tags', 'green')]));
     await within(Promise.all([old.increment('tea', 'votes', 100), old.patch('tea', { tag: 'black' })]));

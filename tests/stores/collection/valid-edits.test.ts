@@ -18,7 +18,7 @@ const purse = z
 const empty = { title: 'purse', sum: 0, limit: 100, tags: [] };
 const amount = fc.tuple(fc.nat(99), fc.constantFrom(1, 3, 10, 100)).map(([count, parts]) => count / parts);
 
-test('[COLL-19] a tab can take out the amount that it shows, and all tabs then show 0', async () => {
+test('a tab can take out the amount that it shows, and all tabs then show 0', async () => {
   const law = fc.property(amount, fc.array(amount, { minLength: 1 }), (sum, amounts) => {
     const [page, other] = [new Page(1, purse).call(set({ ...empty, sum, limit: 1e6 })), new Page(2, purse)];
     for (const [at, by] of amounts.entries()) (at % 2 ? other.hear(page) : page.hear(other)).call(increment('sum', by));
@@ -66,7 +66,7 @@ function accepts(page: Page, given: Edit): boolean {
   }
 }
 
-test('[COLL-19] after any history, accepted edits leave the item valid, and their put stores what the tab has shown', async () => {
+test('after any history, accepted edits leave the item valid, and their put stores what the tab has shown', async () => {
   const turn = fc.tuple(fc.constantFrom(0, 1), fc.array(action, { maxLength: 4 }), fc.boolean());
   let puts = 0;
   const law = fc.property(fc.array(turn, { minLength: 8, maxLength: 16 }), (turns) => {
@@ -90,7 +90,7 @@ test('[COLL-19] after any history, accepted edits leave the item valid, and thei
   expect(puts).toBeGreaterThan(300);
 });
 
-test('[COLL-16] an undo behind the waiting undo of a delete leaves the element that another tab has written', () => {
+test('an undo behind the waiting undo of a delete leaves the element that another tab has written', () => {
   const page = new Page(1, purse).call(set(empty));
   const other = new Page(2, purse).hear(page).call(patch({ tags: ['c', 'd'] }));
   page.call(add('c')).hear(other).call(deletion);
@@ -111,7 +111,7 @@ test.each([
   ['at once', todo],
   ['before the failure', checkedAfter(10)],
   ['during the failure', checkedAfter(900)],
-])('[COLL-4] an edit that is valid only after a failed one fails too, if it is checked %s', async (_, schema) => {
+])('an edit that is valid only after a failed one fails too, if it is checked %s', async (_, schema) => {
   const { a } = await ring(1);
   const todos = await todosOf(a, { schema });
   await within(todos.set('tea', { ...tea, likes: 1 }));

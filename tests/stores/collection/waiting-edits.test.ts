@@ -21,7 +21,7 @@ async function listsWith(item?: Todo) {
 
 const rum: Todo = { title: 'rum', done: true, likes: 3 };
 
-test.each([undefined, rum])('[COLL-34] edits that wait stay before a later one with initial: %o', async (item) => {
+test.each([undefined, rum])('edits that wait stay before a later one with initial: %o', async (item) => {
   const { mine, settled } = await listsWith(item);
   const edits = [mine.patch('1', { title: 'old' }), mine.patch('1', { likes: 5 })];
   await vi.advanceTimersByTimeAsync(10);
@@ -30,7 +30,7 @@ test.each([undefined, rum])('[COLL-34] edits that wait stay before a later one w
   expect(await settled(edits)).toEqual({ ...(item ?? tea), title: 'new', likes: 6 });
 });
 
-test('[COLL-34] an edit that waits before a delete does not change the item that initial then creates', async () => {
+test('an edit that waits before a delete does not change the item that initial then creates', async () => {
   const { mine, settled } = await listsWith(rum);
   const edits = [mine.patch('1', { title: 'old' }), mine.delete('1'), mine.patch('1', { likes: 1 }, { initial: tea })];
   expect(await settled(edits)).toEqual({ ...tea, likes: 1 });

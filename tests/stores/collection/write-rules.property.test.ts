@@ -118,7 +118,7 @@ async function play(app: App, model: Model, program: readonly Burst[], afterCall
   return outcomes;
 }
 
-test('[COLL-34] a set, a seed and the edits after them show at once, and outlast a crash, without the network', async () => {
+test('a set, a seed and the edits after them show at once, and outlast a crash, without the network', async () => {
   const all = [...keys, unloaded];
   const property = fc.property(programsOf(all), connections('silent', 'offline'), async (program, connection) => {
     const device = await troubledDevice(connection, loaded, { [unloaded]: { theirs: 1 } });
@@ -135,7 +135,7 @@ test('[COLL-34] a set, a seed and the edits after them show at once, and outlast
 });
 
 test.each(['patch', 'increment'] as const)(
-  '[COLL-34] an edit that a later set has replaced does not say that its item is missing: %s',
+  'an edit that a later set has replaced does not say that its item is missing: %s',
   async (kind) => {
     const { app, reconnect } = await troubledDevice('silent', loaded, { [unloaded]: { theirs: 1 } });
     const [waiting, set] = [call(app, { kind, key: unloaded, n: 1 }), call(app, { kind: 'set', key: unloaded, n: 2 })];
@@ -147,7 +147,7 @@ test.each(['patch', 'increment'] as const)(
   },
 );
 
-test('[API-31] on both devices, the edits of each item end as if they had run in order', async () => {
+test('on both devices, the edits of each item end as if they had run in order', async () => {
   const commitMs = fc.constantFrom(0, 30, 400);
   const property = fc.property(programsOf(keys), anyConnection, commitMs, async (program, connection, ms) => {
     const device = await troubledDevice(connection, loaded);
@@ -181,7 +181,7 @@ function allowedStates(program: readonly Burst[], { changes }: Model, of: readon
   });
 }
 
-test('[COLL-33] [COLL-45] each commit has whole bursts, and no delete without the writes before it', async () => {
+test('each commit has whole bursts, and no delete without the writes before it', async () => {
   const commitMs = fc.constantFrom(0, 30, 400, 5000);
   // A seed waits for its read, so it belongs to no burst.
   const programs = programsOf(

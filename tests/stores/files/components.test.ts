@@ -76,7 +76,7 @@ const until = (check: () => unknown) =>
     { interval: 1 },
   );
 
-test.each(frameworks)('[BLOB-9] in %s, a file has one URL while it is shown', async (_, mount) => {
+test.each(frameworks)('in %s, a file has one URL while it is shown', async (_, mount) => {
   const store = await storeOn(new MemoryHub());
   const files = openFiles(store);
   const [tea, jam] = [await files.put(new Blob(['tea'])), await files.put(new Blob(['jam']))];
@@ -104,7 +104,7 @@ test.each(frameworks)('[BLOB-9] in %s, a file has one URL while it is shown', as
   expect(urls.size).toBe(0);
 });
 
-test.each(frameworks)('[BLOB-9] in %s, a file that is out of reach shows when its device comes', async (_, mount) => {
+test.each(frameworks)('in %s, a file that is out of reach shows when its device comes', async (_, mount) => {
   const hub = new MemoryHub();
   const [uploader, store] = [await storeOn(hub), await storeOn(hub)];
   uploader.faults.cut([store.view().self.id]);
@@ -116,7 +116,7 @@ test.each(frameworks)('[BLOB-9] in %s, a file that is out of reach shows when it
   expect(now().error).toBeUndefined();
 });
 
-test('[BIND-11] the hook takes the result of useStore, and the controller a StoreController', async () => {
+test('the hook takes the result of useStore, and the controller a StoreController', async () => {
   const hub = new MemoryHub();
   const file = await openFiles(await storeOn(hub)).put(new Blob(['tea']));
   const ports = { transport: hub.transport(), storage: new MemoryStorage() };

@@ -92,7 +92,7 @@ test('[BLOB-2] a page without the browser’s SHA-256 computes the same hash', a
   expect(await sha256Of(tea)).toBe(expected);
 });
 
-test('[BLOB-6] an upload and a stream read only a few chunks ahead', async () => {
+test('an upload and a stream read only a few chunks ahead', async () => {
   const { a } = await room(1);
   const original = photo(30);
   const slices = vi.spyOn(original, 'slice');
@@ -113,7 +113,7 @@ test('[BLOB-6] an upload and a stream read only a few chunks ahead', async () =>
   expect(await digestOf(await within(new Response(a.files.stream(file)).blob()))).toBe(await digestOf(original));
 });
 
-test('[BLOB-6] a file above the limit is refused before a byte is read', async () => {
+test('a file above the limit is refused before a byte is read', async () => {
   const { a } = await room(1);
   const huge = photo(1);
   vi.spyOn(huge, 'size', 'get').mockReturnValue(maxFileBytes + 1);
@@ -124,7 +124,7 @@ test('[BLOB-6] a file above the limit is refused before a byte is read', async (
   expect(maxFileBytes).toBeGreaterThanOrEqual(100_000_000);
 });
 
-test('[BLOB-6] wrong arguments, an abort and a closed store end each method', async () => {
+test('wrong arguments, an abort and a closed store end each method', async () => {
   const { a } = await room(1);
   const { files, store } = a;
   const file = await within(files.put(new Blob(['tea'])));
@@ -223,7 +223,7 @@ test('[BLOB-4] a deleted file says so, and leaves neither chunks nor its name', 
   expect(await digestAt(b, other)).toBe(await digestOf(photo(1, 2)));
 });
 
-test.each([1, 3])('[BLOB-6] a full disk says so in a room of %d, and the chunks go', async (size) => {
+test.each([1, 3])('a full disk says so in a room of %d, and the chunks go', async (size) => {
   const { a, devices } = await room(size);
   const { file, resume } = stalling(photo(4), 2);
   const put = reasonOf(
@@ -257,7 +257,7 @@ test('[BLOB-1] an upload waits for a disk that stalls, and resolves only when th
   expect(onDisk).toHaveLength(12);
 });
 
-test('[BLOB-6] hold says if the disk is full', async () => {
+test('hold says if the disk is full', async () => {
   const { hub, a } = await room(1);
   const file = await within(a.files.put(photo()));
   const visitor = await device(hub, undefined, { join: 'visit' });
@@ -265,7 +265,7 @@ test('[BLOB-6] hold says if the disk is full', async () => {
   expect(await reasonOf(visitor.files.hold(file))).toBe('disk-full');
 });
 
-test('[BLOB-6] a file stays unsynced while the keeper is full', async () => {
+test('a file stays unsynced while the keeper is full', async () => {
   const { hub, a } = await room(1);
   const disk = newDisk();
   await keeperOn(hub, disk);
@@ -283,7 +283,7 @@ test('[BLOB-6] a file stays unsynced while the keeper is full', async () => {
   expect(chunksOn(disk)).toHaveLength(4);
 });
 
-test('[BLOB-8] files and their deletion survive export and import', async () => {
+test('files and their deletion survive export and import', async () => {
   const { a } = await room(1);
   const [file, deleted] = await within(Promise.all([a.files.put(photo()), a.files.put(photo(1))]));
   await within(a.files.delete(deleted));
@@ -297,7 +297,7 @@ test('[BLOB-8] files and their deletion survive export and import', async () => 
   expect(chunksOn(other.disk)).toEqual([]);
 });
 
-test('[BLOB-8] the keeper of a sealed room passes a file on, and has neither its name, its hashes nor its bytes', async () => {
+test('the keeper of a sealed room passes a file on, and has neither its name, its hashes nor its bytes', async () => {
   const hub = new MemoryHub();
   const secret = createSealedSecret();
   const uploader = await device(hub, undefined, { secret });
@@ -341,7 +341,7 @@ test('[BLOB-2] a chunk or manifest that does not decrypt is damaged', async () =
   await until(() => chunksOn(uploader.disk).length === 0);
 });
 
-test('[BLOB-8] [FILE-10] an export reports a file with a deleted chunk, or takes that chunk from the last backup', async () => {
+test('an export reports a file with a deleted chunk, or takes that chunk from the last backup', async () => {
   const { a } = await room(1);
   const file = await within(a.files.put(photo()));
   const key = chunkKey(file.id, 1);
@@ -359,7 +359,7 @@ test('[BLOB-8] [FILE-10] an export reports a file with a deleted chunk, or takes
   expect([copiedFiles(), await digestAt(other, file)]).toEqual([1, await digestOf(photo())]);
 });
 
-test('[BLOB-8] a slow import with `restore` brings a deleted file back', async () => {
+test('a slow import with `restore` brings a deleted file back', async () => {
   const { a } = await room(1);
   const file = await within(a.files.put(photo()));
   const lines = await within(all(exportRoom(a.store)));
@@ -383,14 +383,14 @@ test.each([
   ...['', 'text/html', 'TEXT/HTML; x=image/png', 'image/png,text/html', 'image/svg+xml', 'image/x+xml', 'text/xml']
     .concat('application/xhtml+xml', 'multipart/x-mixed-replace', 'text/javascript', 'image/png\ntext/html')
     .map((type) => [type, 'application/octet-stream']),
-])('[BLOB-7] a file of the type %j is given out as %s', async (type, safe) => {
+])('a file of the type %j is given out as %s', async (type, safe) => {
   const { a } = await room(1);
   const file = await within(a.files.put(new Blob(['<p>'])));
   expect((await within(a.files.get({ ...file, type }))).type).toBe(safe);
 });
 
 test.each(['../../../src/index.ts', '../../../src/bindings/react.ts', '../../../src/bindings/lit.ts'])(
-  '[BLOB-9] %s loads no code of files',
+  '%s loads no code of files',
   async (entry) => {
     vi.useRealTimers();
     const options = { absWorkingDir: import.meta.dirname, bundle: true, write: false, packages: 'external' } as const;
@@ -399,7 +399,7 @@ test.each(['../../../src/index.ts', '../../../src/bindings/react.ts', '../../../
   },
 );
 
-test('[BLOB-8] a JSON file keeps its bytes through a tool that sorts and normalizes the export', async () => {
+test('a JSON file keeps its bytes through a tool that sorts and normalizes the export', async () => {
   const { a } = await room(1);
   const original = new File(['{"tea":"cafe\u0301","rum":1}'], 'order.json');
   const file = await within(a.files.put(original));
@@ -418,7 +418,7 @@ test('[BLOB-8] a JSON file keeps its bytes through a tool that sorts and normali
   expect(await digestAt(other, file)).toBe(await digestOf(original));
 });
 
-test('[BLOB-8] an import names each file that it leaves unreadable', async () => {
+test('an import names each file that it leaves unreadable', async () => {
   const { a } = await room(1);
   const put = async (name: string) => (await within(a.files.put(new File([name], name)))).id;
   const [, cut, , nameless] = [await put('whole'), await put('cut'), await put('edited'), await put('nameless')];

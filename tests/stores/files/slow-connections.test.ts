@@ -147,7 +147,7 @@ test.each([false, true])(
   },
 );
 
-test('[BLOB-8] an export without the keeper names the file whose bytes it lacks', async () => {
+test('an export without the keeper names the file whose bytes it lacks', async () => {
   const { hub, a, b, keeper, kept } = await keptRoom();
   await within(a.files.put(photo()));
   await until(() => chunksOn(kept).length === 3);

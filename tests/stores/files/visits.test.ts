@@ -55,7 +55,7 @@ test('[BLOB-1] a file that was uploaded offline reaches another phone through th
   expect(await digestOf(await within(other.files.get(file), 5000))).toBe(await digestOf(photo(6)));
 });
 
-test('[BLOB-8] an upload is in the sync state through a reload, until the keeper has all of it', async () => {
+test('an upload is in the sync state through a reload, until the keeper has all of it', async () => {
   const hub = new MemoryHub();
   const kept = newDisk();
   await keeperOn(hub, kept);

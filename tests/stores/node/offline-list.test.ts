@@ -3,7 +3,7 @@ import { test } from 'vitest';
 import { expectOfflineList } from '../../../src/node/sqlite/offline-list.fixture.ts';
 import { MemoryDisk, MemoryStorage } from '../../../src/testing/index.ts';
 
-test('[COLL-2] a list on a disk of tabring/testing works offline after a reopening', async () => {
+test('a list on a disk of tabring/testing works offline after a reopening', async () => {
   const disk = new MemoryDisk();
   await expectOfflineList(() => new MemoryStorage(disk));
 });

@@ -3,7 +3,7 @@ import { openPresence } from '../../../src/presence/open-presence.ts';
 import { newDisk, open, within } from '../../../src/store/store.fixture.ts';
 import { MemoryHub } from '../../../src/testing/memory-transport.ts';
 
-test('[INV-5] a store that is read-only reads keys and presence, and writes neither', async () => {
+test('a store that is read-only reads keys and presence, and writes neither', async () => {
   const hub = new MemoryHub();
   const writer = await open(hub, newDisk());
   const reader = await open(hub, newDisk(), { readOnly: true });

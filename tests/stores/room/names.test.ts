@@ -17,7 +17,7 @@ async function all<T>(source: AsyncIterable<T>): Promise<T[]> {
   return found;
 }
 
-test('[NAME-1] two devices that name a room apart agree on the later name, and a slow clock can rename it', async () => {
+test('two devices that name a room apart agree on the later name, and a slow clock can rename it', async () => {
   const [hub, disk] = [new MemoryHub(), newDisk()];
   const ann = await open(hub, disk);
   await within(openRoomName(ann).set('Flat'));
@@ -32,7 +32,7 @@ test('[NAME-1] two devices that name a room apart agree on the later name, and a
   await until(() => ben.snapshot() === 'Hut');
 });
 
-test('[NAME-1] reading a name writes nothing, wrong names are refused, and a keeper cannot read the name', async () => {
+test('reading a name writes nothing, wrong names are refused, and a keeper cannot read the name', async () => {
   const [hub, secret] = [new MemoryHub(), createSealedSecret()];
   const store = await open(hub, undefined, { secret });
   const name = openRoomName(store);
@@ -46,7 +46,7 @@ test('[NAME-1] reading a name writes nothing, wrong names are refused, and a kee
   await expect(within(keeper.bytes.get(storedKey))).rejects.toMatchObject({ name: 'DecodeError' });
 });
 
-test('[NAME-2] a program that lists or watches all keys does not meet the name', async () => {
+test('a program that lists or watches all keys does not meet the name', async () => {
   const store = await open(new MemoryHub());
   const changed = vi.fn();
   store.addEventListener('change', changed);
@@ -60,7 +60,7 @@ test('[NAME-2] a program that lists or watches all keys does not meet the name',
   expect(await within(all(store.keys({ prefix: 'tabring.room/' })))).toEqual([nameKey]);
 });
 
-test('[NAME-2] a backup names a room that has no name, and the name counts as no item', async () => {
+test('a backup names a room that has no name, and the name counts as no item', async () => {
   const [store, fresh] = [await open(new MemoryHub()), await open(new MemoryHub())];
   await within(openRoomName(store).set('Flat'));
   const backup = (await within(all(exportRoom(store)))).join('');
@@ -71,7 +71,7 @@ test('[NAME-2] a backup names a room that has no name, and the name counts as no
   expect(openRoomName(store).snapshot()).toBe('Home');
 });
 
-test("[NAME-4] the user's name follows other tabs, and lasts for the visit if the storage is full", async () => {
+test("the user's name follows other tabs, and lasts for the visit if the storage is full", async () => {
   const [items, page] = [new Map<string, string>(), new EventTarget()];
   const setItem = vi.fn(items.set.bind(items));
   vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem });

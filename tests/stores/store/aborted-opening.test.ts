@@ -1,4 +1,4 @@
-/** Aborts an opening at each call that it makes of its ports, before and after it. Nothing may be left ([API-3]). */
+/** Aborts an opening at each call that it makes of its ports, before and after it. It must leave nothing open. */
 import { expect, test, vi } from 'vitest';
 import type { ClockPort } from '../../../src/api/ports.ts';
 import { nodeIdOf } from '../../../src/runtime/random-id.ts';
@@ -108,7 +108,7 @@ async function abortedAt(k: number) {
   };
 }
 
-test('[API-3] an opening that is aborted at any of its steps leaves no link, no storage, no timer', async () => {
+test('an opening that is aborted at any of its steps leaves no link, no storage, no timer', async () => {
   const nothing = { links: [], members: [], alarm: false, storage: 'closed', timers: 0, heldByTheSignal: 0 };
   const moments: string[] = [];
   for (let k = 0; ; k++) {

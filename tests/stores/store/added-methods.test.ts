@@ -1,4 +1,4 @@
-/** [API-15] Old libraries add enumerable methods to the prototypes of all objects and arrays. */
+/** Old libraries add enumerable methods to the prototypes of all objects and arrays. */
 
 import { expect, test } from 'vitest';
 import { heal, isolate, open, ring, sorted, until, within } from '../../../src/store/store.fixture.ts';
@@ -20,7 +20,7 @@ async function withAddedMethods<T>(run: () => T | Promise<T>): Promise<T> {
   }
 }
 
-test('[API-15] stores open, talk and read their disks on a page that has added methods to all objects', async () => {
+test('stores open, talk and read their disks on a page that has added methods to all objects', async () => {
   const seen = await withAddedMethods(async () => {
     const { hub, disks, opened, a, b, c } = await ring(3, { replication: { n: 3 } });
     const watch = c.watch('list', {})[Symbol.asyncIterator]();
@@ -49,7 +49,7 @@ test('[API-15] stores open, talk and read their disks on a page that has added m
   });
 });
 
-test('[API-15] messages of the signaling server are read on such a page', async () => {
+test('messages of the signaling server are read on such a page', async () => {
   const welcome = { type: 'welcome', protocol, peers: [{ id: 'aaaaaaaaaaaa', instance: 'one' }] };
   const parsed = await withAddedMethods(() => [
     parseServerMessage(JSON.stringify(welcome)),
@@ -58,7 +58,7 @@ test('[API-15] messages of the signaling server are read on such a page', async 
   expect(parsed).toEqual([welcome, { type: 'ping' }]);
 });
 
-test('[API-15] a misspelt option is still refused on such a page, also an inherited one', async () => {
+test('a misspelt option is still refused on such a page, also an inherited one', async () => {
   const { a } = await ring(1);
   const error = await withAddedMethods(() => a.get('list', Object.create({ singal: 1 })).catch(String));
   expect(error).toContain('did you mean signal');

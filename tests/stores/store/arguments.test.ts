@@ -38,7 +38,7 @@ async function three<T>(codec: Codec<T>) {
 
 describe('input from users', () => {
   test.each(['abcdefgh', '', 'aaaaaaaaaaaa', JSON.parse('7'), JSON.parse('null')])(
-    '[API-1] remove(%j) of a node that is no member is a MemberError, and says nothing to the ring',
+    'remove(%j) of a node that is no member is a MemberError, and says nothing to the ring',
     async (node) => {
       const [store] = await three(json<number>());
       const { history } = store.view().ring;
@@ -47,7 +47,7 @@ describe('input from users', () => {
     },
   );
 
-  test('[API-7] a promise is refused as a value, and nothing is written', async () => {
+  test('a promise is refused as a value, and nothing is written', async () => {
     const lax: Codec<unknown> = { encode: (value) => new TextEncoder().encode(JSON.stringify(value)), decode: () => 1 };
     const [store] = await three(lax);
     await expect(store.put('cart', Promise.resolve(['milk']))).rejects.toThrow(TypeError);
@@ -55,7 +55,7 @@ describe('input from users', () => {
     expect((await store.get('cart')).found).toBe('never');
   });
 
-  test('[API-1] [API-2] a refused promise may reject without an unhandled rejection', async () => {
+  test('a refused promise may reject without an unhandled rejection', async () => {
     const late = async () => Promise.reject(new Error('mine'));
     const codec = { encode: () => new Uint8Array(1), decode: late };
     for (const given of [codec, { ...codec, encode: late }] as unknown as Codec<unknown>[]) {
@@ -79,7 +79,7 @@ describe('input from users', () => {
     { n: '3' },
     { patienceMs: 900_000 },
     { version: 9 },
-  ])('[API-1] [CFG-1] configure(%j) is a RangeError, and says nothing to the ring', async (change) => {
+  ])('[CFG-1] configure(%j) is a RangeError, and says nothing to the ring', async (change) => {
     const [store] = await three(json<number>());
     const { history } = store.view().ring;
     await expect(store.configure(JSON.parse(JSON.stringify(change)))).rejects.toThrow(RangeError);
@@ -95,7 +95,7 @@ describe('input from users', () => {
     expect((await store.get('k')).values).toEqual([1]);
   });
 
-  test('[API-1] a misspelt context is refused', async () => {
+  test('a misspelt context is refused', async () => {
     const [store] = await three(json<number>());
     const { context } = await store.put('k', 1);
     const options: object = { contxt: context };
@@ -107,7 +107,7 @@ describe('input from users', () => {
     expect((await store.get('k')).values).toEqual([1]);
   });
 
-  test('[API-1] the result of a get or a put is taken as options, for its context', async () => {
+  test('the result of a get or a put is taken as options, for its context', async () => {
     const [store] = await three(json<number>());
     const found = await store.get('k');
     const receipt = await store.put('k', 1, found);
@@ -115,7 +115,7 @@ describe('input from users', () => {
     expect((await store.get('k')).values).toEqual([2]);
   });
 
-  test('[API-1] [CFG-1] a change counts as it was when it was given', async () => {
+  test('[CFG-1] a change counts as it was when it was given', async () => {
     const [store] = await three(json<number>());
     const change = { reapMemoryMs: 700_000 };
     const configured = store.configure(change);
@@ -124,7 +124,7 @@ describe('input from users', () => {
     expect(store.view().ring.config.reapMemoryMs).toBe(700_000);
   });
 
-  test('[API-1] [WATCH-1] a watch ends with the signal that it was given, whatever its options are used for next', async () => {
+  test('[WATCH-1] a watch ends with the signal that it was given, whatever its options are used for next', async () => {
     const store = await open(new MemoryHub(), json<number>());
     const [one, other] = [new AbortController(), new AbortController()];
     const options = { signal: one.signal };
@@ -136,7 +136,7 @@ describe('input from users', () => {
     expect(await steps.next()).toMatchObject({ done: true });
   });
 
-  test('[API-1] an argument of the wrong kind is a TypeError, and does not end the node', async () => {
+  test('an argument of the wrong kind is a TypeError, and does not end the node', async () => {
     const [store, other] = await three(json<number>());
     const junk: unknown[] = [null, 'x', 7, true, Symbol('s'), { signal: {} }, { signal: 'x' }, { signal: null }];
     const calls = (options: never): Promise<unknown>[] => [
@@ -172,7 +172,7 @@ describe('input from users', () => {
     expect((await other.get('k')).values).toEqual([2]);
   });
 
-  test('[API-1] [KEY-1] a value is as long as its stored bytes, whatever its class says', async () => {
+  test('[KEY-1] a value is as long as its stored bytes, whatever its class says', async () => {
     class Liar extends Uint8Array {
       override get length(): number {
         return 1;
@@ -186,7 +186,7 @@ describe('input from users', () => {
     expect(store.view().keys).toBe(0);
   });
 
-  test('[API-1] a codec may use one buffer for all that it encodes: each key keeps its own value', async () => {
+  test('a codec may use one buffer for all that it encodes: each key keeps its own value', async () => {
     const buffer = new Uint8Array(5);
     const codec: Codec<string> = {
       encode: (text) => {
@@ -205,7 +205,7 @@ describe('input from users', () => {
     }
   });
 
-  test('[API-7] a caller that changes its values later changes nothing in the store', async () => {
+  test('a caller that changes its values later changes nothing in the store', async () => {
     const plain: Codec<Uint8Array> = { encode: (bytes) => bytes, decode: (bytes) => bytes };
     const stores = await three(plain);
     const mine = new Uint8Array([1, 2, 3]);
@@ -231,7 +231,7 @@ describe('a value that the codec cannot decode', () => {
     return store;
   }
 
-  test('[API-2] makes a get reject with the context that replaces it, and with the other values', async () => {
+  test('makes a get reject with the context that replaces it, and with the other values', async () => {
     const store = await poisoned();
     const error = await store.get('cart').then(String, (reason: unknown) => reason);
     if (!(error instanceof DecodeError)) throw new Error(`no DecodeError: ${error}`);
@@ -240,7 +240,7 @@ describe('a value that the codec cannot decode', () => {
     expect((await store.get('cart')).values).toEqual(['rum']);
   });
 
-  test('[API-2] is shown by inspect as none, also if the codec only promises one', async () => {
+  test('is shown by inspect as none, also if the codec only promises one', async () => {
     const store = await open<number>(new MemoryHub(), {
       encode: () => new Uint8Array(1),
       decode: async () => 7,
@@ -252,7 +252,7 @@ describe('a value that the codec cannot decode', () => {
     expect(replica?.versions[0]).not.toHaveProperty('value');
   });
 
-  test('[API-2] makes updates and watchers reject alike', async () => {
+  test('makes updates and watchers reject alike', async () => {
     const store = await poisoned();
     await expect(store.update('cart', () => 'milk')).rejects.toThrow(DecodeError);
     await expect(store.watch('cart')[Symbol.asyncIterator]().next()).rejects.toThrow(DecodeError);
@@ -260,7 +260,7 @@ describe('a value that the codec cannot decode', () => {
 });
 
 describe('an opening that is aborted', () => {
-  test('[API-3] while its storage opens starts no transport, and closes the storage', async () => {
+  test('while its storage opens starts no transport, and closes the storage', async () => {
     const hub = new MemoryHub();
     const transport = hub.transport();
     const start = vi.spyOn(transport, 'start');
@@ -289,7 +289,7 @@ describe('an opening that is aborted', () => {
     expect(start).not.toHaveBeenCalled();
   });
 
-  test('[API-3] a signal that lives on does not hold a closed store', async () => {
+  test('a signal that lives on does not hold a closed store', async () => {
     const stop = new AbortController();
     const remove = vi.spyOn(stop.signal, 'removeEventListener');
     const add = vi.spyOn(stop.signal, 'addEventListener');

@@ -11,7 +11,7 @@ const waysToHold: [string, <T extends object>(object: T) => T][] = [
   ['behind a Proxy of an object that inherits them', (object) => kept(Object.create(object))],
 ];
 
-test.each(waysToHold)('[API-1] every method of a store works %s', async (_, hold) => {
+test.each(waysToHold)('every method of a store works %s', async (_, hold) => {
   const store = hold(await open(new MemoryHub()));
   const heard: string[] = [];
   const listener = (event: Event): void => void heard.push(event.type);
@@ -50,7 +50,7 @@ test.each(waysToHold)('[API-1] every method of a store works %s', async (_, hold
   await store.close();
 });
 
-test.each(waysToHold)('[API-1] what tabring/testing has works %s', async (_, hold) => {
+test.each(waysToHold)('what tabring/testing has works %s', async (_, hold) => {
   const hub = hold(new MemoryHub());
   const disk = hold(new MemoryDisk());
   const options = optionsOn(new MemoryHub());

@@ -3,7 +3,7 @@ import type { CutRule } from '../../../src/api/fault-port.ts';
 import { faultPortOf } from '../../../src/store/internals.ts';
 import { idOf, open, ring, until, within } from '../../../src/store/store.fixture.ts';
 
-test('[CUT-2] a rule cuts off a later peer before its first message, until the rule ends', async () => {
+test('a rule cuts off a later peer before its first message, until the rule ends', async () => {
   const { hub, a } = await ring(1);
   await within(a.put('cart', ['tea']));
   const rule: CutRule = { cuts: () => true };
@@ -16,7 +16,7 @@ test('[CUT-2] a rule cuts off a later peer before its first message, until the r
   await until(() => late.view().keys === 1);
 });
 
-test('[CUT-2] a rule may give way to a heal of the other end', async () => {
+test('a rule may give way to a heal of the other end', async () => {
   const { a, b, c } = await ring(3);
   const healed = new Set<string>();
   faultPortOf(a).follow({ cuts: (_, { id }) => !healed.has(id), healed: (id) => void healed.add(id) });
@@ -24,7 +24,7 @@ test('[CUT-2] a rule may give way to a heal of the other end', async () => {
   expect(a.view().links.filter(({ state }) => state === 'cut')).toMatchObject([{ peer: idOf(c) }]);
 });
 
-test('[CUT-2] the end of a rule leaves the cuts of `faults.cut` at both ends', async () => {
+test('the end of a rule leaves the cuts of `faults.cut` at both ends', async () => {
   const { a, b, c } = await ring(3);
   const rule: CutRule = { cuts: () => true };
   a.faults.cut([idOf(b)]);
@@ -35,7 +35,7 @@ test('[CUT-2] the end of a rule leaves the cuts of `faults.cut` at both ends', a
   expect(cuts).toMatchObject([[{ peer: idOf(b) }], [{ peer: idOf(a) }]]);
 });
 
-test('[CUT-2] a rule may cut one direction, and `faults.cut` adds the other', async () => {
+test('a rule may cut one direction, and `faults.cut` adds the other', async () => {
   const { a, b } = await ring(2);
   const rule: CutRule = { cuts: (_, { way }) => way === 'send' };
   const cut = () => faultPortOf(a).transport.links()[0]?.cut;

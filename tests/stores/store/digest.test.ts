@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { idOf, isolate, nobody, primariesOf, ring, until, within } from '../../../src/store/store.fixture.ts';
 
-test('[MON-3] the view of another node has its links both ways, its keys and its hints', async () => {
+test('the view of another node has its links both ways, its keys and its hints', async () => {
   const { opened, a } = await ring(4);
   const gone = opened.find((store) => store !== a && primariesOf(a, 'k').includes(idOf(store))) ?? nobody();
   const fallback = opened.find((store) => !primariesOf(a, 'k').includes(idOf(store))) ?? nobody();
@@ -21,7 +21,7 @@ test('[MON-3] the view of another node has its links both ways, its keys and its
   expect((await within(a.ask(idOf(a)))).p99.put).toBeGreaterThanOrEqual(0);
 });
 
-test('[MON-3] the view of a node shows the direction of a cut', async () => {
+test('the view of a node shows the direction of a cut', async () => {
   const { a, b, c } = await ring(3);
   b.faults.cut([idOf(c)], { direction: 'send' });
   const { members } = await within(a.ask(idOf(b)));
@@ -29,7 +29,7 @@ test('[MON-3] the view of a node shows the direction of a cut', async () => {
   expect(members).toContainEqual({ id: idOf(a), status: 'up', to: 'open', from: 'open' });
 });
 
-test('[MON-3] a node is asked once a second, and one that is cut off is an error after 2 s', async () => {
+test('a node is asked once a second, and one that is cut off is an error after 2 s', async () => {
   const { a, b, c } = await ring(3);
   const first = await within(a.ask(idOf(b)));
   const { at } = first;

@@ -58,7 +58,7 @@ test.each(['both', 'send', 'receive'] as const)(
   },
 );
 
-test('[API-3] after a node has stopped itself, every call says why', async () => {
+test('after a node has stopped itself, every call says why', async () => {
   const store = await open(new MemoryHub());
   breakNext();
   const calls: readonly (() => Promise<unknown>)[] = [
@@ -76,7 +76,7 @@ test('[API-3] after a node has stopped itself, every call says why', async () =>
   for (const call of calls) await expect(within(call())).rejects.toThrow('the node stopped itself: broken invariant');
 });
 
-test('[API-3] a node that stops itself leaves no unhandled rejection', async () => {
+test('a node that stops itself leaves no unhandled rejection', async () => {
   const unhandled = vi.fn();
   process.on('unhandledRejection', unhandled);
   const storage = new MemoryStorage(newDisk());

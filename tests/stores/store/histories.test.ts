@@ -43,31 +43,28 @@ const events: readonly [string, (self: string, at: number) => object][] = [
   ['a lone surrogate', (self, at) => ({ stamp: [at, self], kind: 'zone', node: self, zone: 'a\ud800' })],
 ];
 
-test.each(events)(
-  '[RING-2] [API-1] a tab whose stored history has %s is heard again, with one table',
-  async (_, event) => {
-    const { hub, disks, a, b, c } = await ring(3);
-    const [disk = nobody()] = disks;
-    const self = a.view().self.id;
-    await a.close();
-    const before = await historyOn(disk);
-    write(disk, [...before, event(self, (before.at(-1)?.stamp[0] ?? 0) + 1)]);
+test.each(events)('[RING-2] a tab whose stored history has %s is heard again, with one table', async (_, event) => {
+  const { hub, disks, a, b, c } = await ring(3);
+  const [disk = nobody()] = disks;
+  const self = a.view().self.id;
+  await a.close();
+  const before = await historyOn(disk);
+  write(disk, [...before, event(self, (before.at(-1)?.stamp[0] ?? 0) + 1)]);
 
-    const again = await open(hub, disk);
-    const mendedOf = { code: 'history-mended', message: expect.stringContaining('(1 of them)') };
-    expect(again.view().alarms[0]).toMatchObject(mendedOf);
-    await within(again.configure({ reapMemoryMs: 900_000 }));
-    const memories = () => [again, b, c].map((store) => store.view().ring.config.reapMemoryMs);
-    await until(() => memories().every((ms) => ms === 900_000));
-    expect(new Set([again, b, c].map((store) => store.view().ring.hash)).size).toBe(1);
-    expect([again, b, c].map((store) => store.view().rejected)).toEqual([{}, {}, {}]);
+  const again = await open(hub, disk);
+  const mendedOf = { code: 'history-mended', message: expect.stringContaining('(1 of them)') };
+  expect(again.view().alarms[0]).toMatchObject(mendedOf);
+  await within(again.configure({ reapMemoryMs: 900_000 }));
+  const memories = () => [again, b, c].map((store) => store.view().ring.config.reapMemoryMs);
+  await until(() => memories().every((ms) => ms === 900_000));
+  expect(new Set([again, b, c].map((store) => store.view().ring.hash)).size).toBe(1);
+  expect([again, b, c].map((store) => store.view().rejected)).toEqual([{}, {}, {}]);
 
-    await again.close();
-    const mended = await open(hub, disk);
-    expect(mended.view().alarms.filter(({ code }) => code === 'history-mended')).toEqual([]);
-    expect(mended.view().ring.hash).toBe(b.view().ring.hash);
-  },
-);
+  await again.close();
+  const mended = await open(hub, disk);
+  expect(mended.view().alarms.filter(({ code }) => code === 'history-mended')).toEqual([]);
+  expect(mended.view().ring.hash).toBe(b.view().ring.hash);
+});
 
 test('[RING-2] a mended history is on disk at once', async () => {
   const { hub, disks, a } = await ring(1);
@@ -167,7 +164,7 @@ test('[RING-2] the members that are there fold a full history without the absent
   expect(full.view().members.find(({ id }) => id === old)?.status).toBe('left');
 });
 
-test('[API-1] [VER-1] a storage that gives no store id is a StorageError', async () => {
+test('[VER-1] a storage that gives no store id is a StorageError', async () => {
   const hub = new MemoryHub();
   for (const storeId of ['my store', '', 'ABCDEFGHIJKL', 'aaaaaaaaaaaaa']) {
     await expect(within(openStore(optionsOn(hub, new MemoryDisk(() => storeId))))).rejects.toThrow(StorageError);

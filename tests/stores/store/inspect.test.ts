@@ -29,7 +29,7 @@ test('explain, inspect and held agree on where a key is', async () => {
   }
 });
 
-test('[MON-4] an inspection shows the old version of a node that lags behind, and repairs nothing', async () => {
+test('an inspection shows the old version of a node that lags behind, and repairs nothing', async () => {
   const { a, b, c } = await ring(3);
   const { context } = await within(a.put('cart', ['tea'], { w: 3 }));
   c.faults.cut([idOf(a)]);
@@ -51,7 +51,7 @@ test('[MON-4] an inspection shows the old version of a node that lags behind, an
   expect(new Set((await held({ values: true })).map(([, values]) => `${values}`))).toEqual(new Set(['milk']));
 });
 
-test('[MON-4] versions that are too many to come with their values are still shown', async () => {
+test('versions that are too many to come with their values are still shown', async () => {
   const { opened, a } = await ring(2);
   isolate(opened, a);
   const value = 'x'.repeat(1_000_000);
@@ -65,7 +65,7 @@ test('[MON-4] versions that are too many to come with their values are still sho
   expect(first?.versions.filter((version) => version.value !== undefined).length).toBeGreaterThan(0);
 });
 
-test('[MON-4] a deletion, and a version that the codec cannot decode, are shown without a value', async () => {
+test('a deletion, and a version that the codec cannot decode, are shown without a value', async () => {
   const unreadable = { ...json<CartItems>(), decode: nobody };
   const { hub, a } = await ring(1);
   await within(a.put('cart', ['tea']));

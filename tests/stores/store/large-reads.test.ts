@@ -119,7 +119,7 @@ test('[VER-4] [WATCH-1] 40 watchers are shown values of 1 MB, and no link breaks
   expect(links.overflows).toBe(0);
 });
 
-test('[API-5] getMany asks for as many long values as fit in 16 MiB, until some are taken', async () => {
+test('getMany asks for as many long values as fit in 16 MiB, until some are taken', async () => {
   const store = await within(openStore<Uint8Array>({ ...optionsOn(new MemoryHub()), codec: raw }));
   onTestFinished(() => store.close());
   const decode = vi.spyOn(raw, 'decode');

@@ -1,4 +1,4 @@
-/** More requests at once than a store can have under way ([OVR-1], [API-5]). */
+/** More requests at once than a store can have under way ([OVR-1]). */
 import { expect, onTestFinished, test } from 'vitest';
 import type { Receipt, Store } from '../../../src/api/api.ts';
 import { raw } from '../../../src/api/codec.ts';
@@ -88,7 +88,7 @@ async function allOf<R>(outcomes: AsyncIterable<KeyOutcome<R>>): Promise<KeyOutc
   return all;
 }
 
-test('[API-5] putMany writes all valid entries, and says what is wrong with the others', async () => {
+test('putMany writes all valid entries, and says what is wrong with the others', async () => {
   const { a, b } = await ring(3);
   const entries: unknown[] = [
     ...new Map(keys(200).map((key) => [key, [key]])),
@@ -114,7 +114,7 @@ test('[API-5] putMany writes all valid entries, and says what is wrong with the 
   expect(values).toEqual([...keys(200).map((key) => [[key]]), false, []]);
 });
 
-test('[API-5] putMany with contexts replaces what was read', async () => {
+test('putMany with contexts replaces what was read', async () => {
   const { a } = await ring(1);
   const first = await within(allOf(a.putMany(keys(3).map((key) => [key, ['old']]))));
   const entries = first.map((one): [string, CartItems, string] => [
@@ -126,7 +126,7 @@ test('[API-5] putMany with contexts replaces what was read', async () => {
   for (const key of keys(3)) expect((await within(a.get(key))).values).toEqual([['new']]);
 });
 
-test('[API-5] a source of a million entries is taken as it is written, and left when the loop ends', async () => {
+test('a source of a million entries is taken as it is written, and left when the loop ends', async () => {
   const { a } = await ring(3);
   let taken = 0;
   async function* source(): AsyncGenerator<[string, CartItems]> {
@@ -149,7 +149,7 @@ test('[API-5] a source of a million entries is taken as it is written, and left 
   expect(a.view().keys).toBeLessThan(400);
 });
 
-test('[API-5] putMany waits while the store is busy', async () => {
+test('putMany waits while the store is busy', async () => {
   const { a } = await ring(1);
   const burst = keys(1500).map((key) => a.put(key, ['x']));
   let taken = 0;
@@ -163,7 +163,7 @@ test('[API-5] putMany waits while the store is busy', async () => {
   expect(await within(many)).toHaveLength(10);
 });
 
-test('[API-5] 100 putMany at once, of large values, are all taken: each waits for its turn', async () => {
+test('100 putMany at once, of large values, are all taken: each waits for its turn', async () => {
   const { a } = await ring(1);
   const value = ['x'.repeat(1_000_000)];
   const many = await within(Promise.all(keys(100).map((key) => allOf(a.putMany([[key, value]])))));
@@ -171,21 +171,21 @@ test('[API-5] 100 putMany at once, of large values, are all taken: each waits fo
   expect(a.view().keys).toBe(100);
 });
 
-test('[API-5] [VER-6] putMany does not repeat a put that was refused for its siblings', async () => {
+test('[VER-6] putMany does not repeat a put that was refused for its siblings', async () => {
   const { a } = await ring(1);
   await within(Promise.all(keys(100).map((item) => a.put('hot', [item]))));
   const [outcome] = await within(allOf(a.putMany([['hot', ['one more']]])));
   expect(outcome).toMatchObject({ key: 'hot', status: 'rejected', reason: expect.any(OverloadedError) });
 });
 
-test('[API-5] a closed store ends putMany with ClosedError', async () => {
+test('a closed store ends putMany with ClosedError', async () => {
   const { a } = await ring(1);
   await a.close();
   await expect(allOf(a.putMany([['k', ['x']]]))).rejects.toThrow(ClosedError);
   await expect(allOf(a.getMany(['k']))).rejects.toThrow(ClosedError);
 });
 
-test('[API-5] [PUT-1] if the store ends, putMany says that a begun put may be stored', async () => {
+test('[PUT-1] if the store ends, putMany says that a begun put may be stored', async () => {
   const begun = (store: Store<CartItems>) =>
     store
       .putMany([['cart', ['tea']]])
@@ -204,7 +204,7 @@ test('[API-5] [PUT-1] if the store ends, putMany says that a begun put may be st
   for (const { value } of await within(Promise.all(outcomes))) expect(value).toMatchObject({ reason: closed });
 });
 
-test('[API-1] [API-5] putMany stores each value as it was when it was taken', async () => {
+test('putMany stores each value as it was when it was taken', async () => {
   const store = await openRaw();
   const buffer = new Uint8Array(500_000);
   async function* source(): AsyncGenerator<[string, Uint8Array]> {

@@ -40,7 +40,7 @@ test('[VER-6] updates of large values all count, though their siblings are more 
   expect(new Set(values.flat()).size).toBe(1 + opened.length);
 });
 
-test('[VER-25] an update reads again if other puts have filled the key since its read', async () => {
+test('an update reads again if other puts have filled the key since its read', async () => {
   const { a } = await ring(1);
   const seen: number[] = [];
   const change = (siblings: CartItems[]): CartItems => {

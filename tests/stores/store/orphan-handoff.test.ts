@@ -152,7 +152,7 @@ test('[ID-2] no tab is an heir if the ring wants none', async () => {
   expect(world.taken).toEqual(['a']);
 });
 
-test('[ID-2] [API-3] a hand-over ends with the store of the heir', async () => {
+test('[ID-2] a hand-over ends with the store of the heir', async () => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
   const { world, end } = heir();
   world.free.add('a');

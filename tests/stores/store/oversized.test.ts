@@ -21,7 +21,7 @@ test.each([
   ['2^40 shared arrays', () => nested(40, (inner) => [inner, inner]), /bytes/],
   ['a long text', () => before('x'.repeat(2e6)), /bytes/],
   ['a long array', () => before(Array(2e6).fill(0)), /bytes/],
-])('[API-40] %s are refused by the error of a limit', async (_, make, message) => {
+])('%s are refused by the error of a limit', async (_, make, message) => {
   const { a } = await ring(1);
   const [list, presence, value] = [await within(openCollection(a, 'todo/')), openPresence(a), make()];
   const calls = [
@@ -38,7 +38,7 @@ test.each([
     });
 });
 
-test('[API-40] an import refuses each oversized line by the error of its limit, and takes the others', async () => {
+test('an import refuses each oversized line by the error of its limit, and takes the others', async () => {
   const { a } = await ring(1);
   const values = ['['.repeat(20_000) + ']'.repeat(20_000), `"${'\\n'.repeat(1e7)}"`, `[${'1,'.repeat(2e6)}1]`, '1'];
   const file = values.map((value, at) => `{"key":"k${at}","value":${value}}\n`).join('');

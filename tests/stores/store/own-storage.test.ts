@@ -14,7 +14,7 @@ const thrown = (): never => {
   throw new Error('not today');
 };
 
-test.each([undefined, {}])('[API-4] an opening that gives %j is a StorageError', async (opened) => {
+test.each([undefined, {}])('an opening that gives %j is a StorageError', async (opened) => {
   const storage = new MemoryStorage(newDisk());
   vi.spyOn(storage, 'open').mockResolvedValue(opened as never);
   await expect(openedOn(storage)).rejects.toThrow(StorageError);

@@ -42,7 +42,7 @@ test('[RELAY-1] the view names the relay of each peer without a link, and puts r
   expect(await within(a.put('cart', ['tea'], { w: 3 }))).toMatchObject({ quorum: 'met', hinted: [] });
 });
 
-test('[CUT-1] a cut at one end separates two tabs that a relay connects, until it is healed', async () => {
+test('a cut at one end separates two tabs that a relay connects, until it is healed', async () => {
   const { a, b } = await star();
   await until(() => a.view().relayed !== undefined && b.view().relayed !== undefined);
   a.faults.cut([idOf(b)]);

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { open, ring, within } from '../../../src/store/store.fixture.ts';
 import { MemoryHub } from '../../../src/testing/memory-transport.ts';
 
-test('[API-1] a signal for all calls of a store has one listener, and none afterwards', async () => {
+test('a signal for all calls of a store has one listener, and none afterwards', async () => {
   const { signal } = new AbortController();
   const listeners = new Set<unknown>();
   let most = 0;

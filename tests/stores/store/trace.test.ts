@@ -39,7 +39,7 @@ const ackedBy = (events: readonly TraceEvent[]): string[] => {
     );
 };
 
-test('[MON-2] the trace of a put agrees with its receipt, message by message', async () => {
+test('the trace of a put agrees with its receipt, message by message', async () => {
   const { opened, a } = await ring(4);
   const key = ['k1', 'k2', 'k3', 'k4', 'k5', 'k6'].find((key) => primariesOf(a, key).includes(idOf(a))) ?? nobody();
   const traces = opened.map(overhear);
@@ -74,7 +74,7 @@ test('[MON-2] the trace of a put agrees with its receipt, message by message', a
   }
 });
 
-test('[MON-2] a trace tells the messages of concurrent writes of one key apart', async () => {
+test('a trace tells the messages of concurrent writes of one key apart', async () => {
   const { a } = await ring(4);
   const { events } = overhear(a);
   const { context } = await within(a.put('key', ['before']));
@@ -94,7 +94,7 @@ test('[MON-2] a trace tells the messages of concurrent writes of one key apart',
     if (kind === 'received' && name === 'stored') expect(request).toBeDefined();
 });
 
-test('[MON-2] [MON-4] a trace tells an inspection from a read', async () => {
+test('a trace tells an inspection from a read', async () => {
   const { a, b } = await ring(3);
   const traces = [a, b].map(overhear);
   await within(a.inspect('key'));
@@ -110,7 +110,7 @@ test('[MON-2] [MON-4] a trace tells an inspection from a read', async () => {
   expect(about(there)).toEqual(['received inspect', 'sent inspected', 'received fetch', 'sent fetched']);
 });
 
-test('[MON-2] [HINT-1] a trace names the same fallback nodes as the receipt', async () => {
+test('[HINT-1] a trace names the same fallback nodes as the receipt', async () => {
   const { opened, a } = await ring(4);
   const key = ['k1', 'k2', 'k3', 'k4', 'k5', 'k6'].find((key) => primariesOf(a, key).includes(idOf(a))) ?? nobody();
   const gone = opened.find((store) => store !== a && primariesOf(a, key).includes(idOf(store))) ?? nobody();
@@ -126,7 +126,7 @@ test('[MON-2] [HINT-1] a trace names the same fallback nodes as the receipt', as
   expect(events).toContainEqual(expect.objectContaining({ kind: 'mark', name: 'sloppy-write' }));
 });
 
-test('[MON-2] a reader that changes its events changes nothing for another', async () => {
+test('a reader that changes its events changes nothing for another', async () => {
   const { a } = await ring(1);
   const [one, other] = [overhear(a), overhear(a)];
   await within(a.put('key', ['tea']));
@@ -136,7 +136,7 @@ test('[MON-2] a reader that changes its events changes nothing for another', asy
   expect(committed(other)?.dots).toHaveLength(1);
 });
 
-test('[MON-2] a trace ends with its signal and its store, and its numbers show what a slow reader missed', async () => {
+test('a trace ends with its signal and its store, and its numbers show what a slow reader missed', async () => {
   const { a, hub } = await ring(1);
   const { events, over, end } = overhear(a);
   await within(a.put('key', ['tea']));

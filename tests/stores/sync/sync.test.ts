@@ -73,7 +73,7 @@ describe('among devices', () => {
     expect(Math.max(...counts)).toBe(0);
   });
 
-  test('[SYNC-7] whenSynced waits for calls that are under way, and ends with its signal or the store', async () => {
+  test('whenSynced waits for calls that are under way, and ends with its signal or the store', async () => {
     const { opened, a } = await ring(2);
     isolate(opened, a);
     const sync = openSync(a);
@@ -97,7 +97,7 @@ describe('among devices', () => {
     expect(sync.snapshot()).toMatchObject({ unsynced: 1, reach: 'offline' });
   });
 
-  test('[SYNC-7] a snapshot stays the same object while nothing changes, and devices have their last time', async () => {
+  test('a snapshot stays the same object while nothing changes, and devices have their last time', async () => {
     const { a, b } = await ring(2);
     await pass(2000);
     const before = stateOf(a);
@@ -136,7 +136,7 @@ describe('among devices', () => {
     },
   );
 
-  test('[SYNC-4] [SYNC-10] a collection names its unsynced ids from the call of an edit, until a visitor has fetched them', async () => {
+  test('[SYNC-4] a collection names its unsynced ids from the call of an edit, until a visitor has fetched them', async () => {
     const hub = new MemoryHub();
     const store = await open(hub);
     const todos = await within(openCollection(store, 'todo/', { version: 2, minVersion: 2 }));
@@ -156,7 +156,7 @@ describe('among devices', () => {
     expect(keysOf(store)).toEqual(['other']);
   });
 
-  test('[SYNC-11] a tab that is online and alone raises no alarm, and one that is cut off does', async () => {
+  test('a tab that is online and alone raises no alarm, and one that is cut off does', async () => {
     const { opened, a, b, c } = await ring(3);
     isolate(opened, a);
     await until(() => codesOf(a).includes('isolated'));
@@ -217,7 +217,7 @@ describe('with a keeper', () => {
     expect((await within((await server.start()).get('cart'))).values).toEqual([['tea']]);
   });
 
-  test('[SYNC-8] [SYNC-9] a refusal shows with an alarm, and each request gets a new token', async () => {
+  test('[SYNC-8] a refusal shows with an alarm, and each request gets a new token', async () => {
     const server = new Server();
     server.answer = (token) => (token === 'good' ? {} : { refusal: 'token-expired' });
     const keep = vi
@@ -259,7 +259,7 @@ describe('with a keeper', () => {
     await until(() => stateOf(ann).keeper === 'connected', 8000);
   });
 
-  test('[SYNC-9] a keeper that takes no more writes is full, until it takes them again', async () => {
+  test('a keeper that takes no more writes is full, until it takes them again', async () => {
     const server = new Server();
     const ann = await server.tab({ keep: true });
     await until(() => stateOf(ann).keeper === 'connected');
@@ -312,7 +312,7 @@ describe('with a keeper', () => {
   });
 });
 
-test('[SYNC-18] the state tells its listeners of a lost database, a full disk and a closed store', async () => {
+test('the state tells its listeners of a lost database, a full disk and a closed store', async () => {
   const {
     a,
     disks: [disk],

@@ -45,7 +45,7 @@ test.each(ofYwasm)(
 );
 
 test(
-  '[YJS-1] [BACK-4] one character of any client is stored and restored, and counts as no restore',
+  '[YJS-1] one character of any client is stored and restored, and counts as no restore',
   withRealTimers(async () => {
     const [ada, bare] = [new Device(), new Doc()];
     for (const client of edgeClients) {
@@ -63,7 +63,7 @@ test(
   }),
 );
 
-test.each(Object.entries(editors))('[YJS-1] [YJS-16] with %s, a reopened document equals a bare one', (_, editor) =>
+test.each(Object.entries(editors))('[YJS-1] with %s, a reopened document equals a bare one', (_, editor) =>
   withRealTimers(async () => {
     const [first, seeds] = [Number(process.env.SEEDS_FROM || 1), Number(process.env.SEEDS || 15)];
     for (let seed = first; seed < first + seeds; seed++) {
@@ -114,7 +114,7 @@ async function withFaultyListener(event: 'update' | 'beforeTransaction') {
   return { ada, disk };
 }
 
-test('[YJS-16] after a listener has thrown, edits and deletions are stored without a flush', async () => {
+test('after a listener has thrown, edits and deletions are stored without a flush', async () => {
   const { ada } = await withFaultyListener('update');
   const ben = await editorOf(ada.store);
   await until(() => ben.read() === 'hot green tea');
@@ -122,7 +122,7 @@ test('[YJS-16] after a listener has thrown, edits and deletions are stored witho
   await until(() => ben.read() === 'hot tea');
 });
 
-test('[YJS-16] an edit without an update event is not called saved while the disk refuses it', async () => {
+test('an edit without an update event is not called saved while the disk refuses it', async () => {
   const { ada, disk } = await withFaultyListener('update');
   disk.fill();
   ada.text.insert(0, 'very ');
@@ -131,18 +131,15 @@ test('[YJS-16] an edit without an update event is not called saved while the dis
   await expect(within(ada.provider.flush())).rejects.toThrow(StorageError);
 });
 
-test.each(['flush', 'destroy'] as const)(
-  '[YJS-16] %s stores a deletion for which Yjs has emitted nothing',
-  async (end) => {
-    const { ada } = await withFaultyListener('beforeTransaction');
-    await vi.advanceTimersByTimeAsync(100);
-    ada.text.delete(0, 6);
-    await within(ada.provider[end]());
-    expect((await editorOf(ada.store)).read()).toBe('tea');
-  },
-);
+test.each(['flush', 'destroy'] as const)('%s stores a deletion for which Yjs has emitted nothing', async (end) => {
+  const { ada } = await withFaultyListener('beforeTransaction');
+  await vi.advanceTimersByTimeAsync(100);
+  ada.text.delete(0, 6);
+  await within(ada.provider[end]());
+  expect((await editorOf(ada.store)).read()).toBe('tea');
+});
 
-test("[YJS-16] an edit is stored although it is made in the store's transaction", async () => {
+test("an edit is stored although it is made in the store's transaction", async () => {
   const { a } = await ring(1);
   const [ada, ben] = [await editorOf(a), await editorOf(a)];
   ada.doc.once('beforeTransaction', () => ada.doc.getMap('seen').set('by', 'ada'));
@@ -150,7 +147,7 @@ test("[YJS-16] an edit is stored although it is made in the store's transaction"
   await until(() => ben.doc.getMap('seen').get('by') === 'ada');
 });
 
-test('[YJS-16] a provider that ends within a transaction stores no half of it', async () => {
+test('a provider that ends within a transaction stores no half of it', async () => {
   const { a } = await ring(1);
   const ada = await editorOf(a);
   await ada.type('tea');
@@ -163,7 +160,7 @@ test('[YJS-16] a provider that ends within a transaction stores no half of it', 
   expect((await editorOf(a)).read()).toBe('tea');
 });
 
-test('[YJS-16] an update that waits for an earlier one is stored without a flush', async () => {
+test('an update that waits for an earlier one is stored without a flush', async () => {
   const { a } = await ring(1);
   const [ada, source, updates] = [await editorOf(a), newDoc(), [] as Uint8Array[]];
   source.on('update', (update) => updates.push(update));
@@ -175,7 +172,7 @@ test('[YJS-16] an update that waits for an earlier one is stored without a flush
   expect(ben.read()).toBe('tea pot');
 });
 
-test('[YJS-16] a reader stores none of the deletions that Yjs derives from stored updates', async () => {
+test('a reader stores none of the deletions that Yjs derives from stored updates', async () => {
   const { a } = await ring(1);
   const put = vi.fn(a.bytes.put);
   const [ada, ben, reader] = [await editorOf(a), await editorOf(a), await editorOf(a, { put })];
@@ -193,7 +190,7 @@ test('[YJS-16] a reader stores none of the deletions that Yjs derives from store
   expect([put.mock.calls, reader.errors]).toEqual([[], []]);
 });
 
-test('[YJS-16] flush reports text whose keys were deleted, unless the document was deleted', async () => {
+test('flush reports text whose keys were deleted, unless the document was deleted', async () => {
   const { a } = await ring(1);
   const ada = await editorOf(a);
   await ada.type('tea');
@@ -215,20 +212,17 @@ async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
   return all;
 }
 
-test.each([false, true])(
-  '[YJS-16] a keystroke and its flush do not read a large document (no events: %s)',
-  async (isStuck) => {
-    const [{ a }, source, doc, listener] = [await ring(1), newDoc(), newDoc(), vi.fn()];
-    for (let at = 0; at < 10_001; at++) source.getText('long').insert(0, 'x');
-    doc.on('update', listener);
-    const ada = await editorOf(a, {}, doc);
-    applyUpdate(doc, encodeStateAsUpdate(source));
-    await ada.type('t');
-    if (isStuck) listener.mockImplementationOnce(nobody);
-    const read = vi.spyOn(doc.store.clients.get(source.clientID)?.[0] ?? nobody(), 'deleted', 'get');
-    await ada.type('e').catch(() => undefined);
-    await ada.type('a');
-    expect(read).not.toHaveBeenCalled();
-    expect((await editorOf(a)).read()).toBe('tea');
-  },
-);
+test.each([false, true])('a keystroke and its flush do not read a large document (no events: %s)', async (isStuck) => {
+  const [{ a }, source, doc, listener] = [await ring(1), newDoc(), newDoc(), vi.fn()];
+  for (let at = 0; at < 10_001; at++) source.getText('long').insert(0, 'x');
+  doc.on('update', listener);
+  const ada = await editorOf(a, {}, doc);
+  applyUpdate(doc, encodeStateAsUpdate(source));
+  await ada.type('t');
+  if (isStuck) listener.mockImplementationOnce(nobody);
+  const read = vi.spyOn(doc.store.clients.get(source.clientID)?.[0] ?? nobody(), 'deleted', 'get');
+  await ada.type('e').catch(() => undefined);
+  await ada.type('a');
+  expect(read).not.toHaveBeenCalled();
+  expect((await editorOf(a)).read()).toBe('tea');
+});

@@ -3,7 +3,7 @@ import { ring, until, within } from '../../../src/store/store.fixture.ts';
 import { editorOf, newDoc } from '../../../src/yjs/provider.fixture.ts';
 import { TabringProvider } from '../../../src/yjs/provider.ts';
 
-test('[YJS-10] a disconnected provider stores its edits, and gets text and cursors when it connects', async () => {
+test('a disconnected provider stores its edits, and gets text and cursors when it connects', async () => {
   const { a, b } = await ring(2);
   const [ada, ben] = [await editorOf(a), await editorOf(b)];
   const cursors = (): string => [ada, ben].map(({ provider }) => provider.awareness.getStates().size).join();
@@ -23,7 +23,7 @@ test('[YJS-10] a disconnected provider stores its edits, and gets text and curso
   expect(ada.errors).toEqual([]);
 });
 
-test('[YJS-10] an editor that listens and then connects hears `sync`, whatever came before', async () => {
+test('an editor that listens and then connects hears `sync`, whatever came before', async () => {
   const { a } = await ring(1);
   await (await editorOf(a)).type('tea');
   for (const connect of [true, false]) {
@@ -39,7 +39,7 @@ test('[YJS-10] an editor that listens and then connects hears `sync`, whatever c
   }
 });
 
-test('[YJS-10] disconnected providers leave their watches to others, and end with their store', async () => {
+test('disconnected providers leave their watches to others, and end with their store', async () => {
   const { a } = await ring(1);
   for (let at = 0; at < 70; at++) new TabringProvider(a, 'notes', newDoc()).disconnect();
   const { provider } = await editorOf(a);
@@ -49,7 +49,7 @@ test('[YJS-10] disconnected providers leave their watches to others, and end wit
   expect(provider.status).toBe('disconnected');
 });
 
-test('[YJS-8] the cursor of a new provider for the same document replaces that of the last one', async () => {
+test('the cursor of a new provider for the same document replaces that of the last one', async () => {
   const { a, b } = await ring(2);
   const [ada, ben] = [await editorOf(a), await editorOf(b)];
   const seen = (): unknown => ben.provider.awareness.getStates().get(ada.doc.clientID)?.cursor;

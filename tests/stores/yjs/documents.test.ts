@@ -184,7 +184,7 @@ test('[YJS-14] a deletion takes the edits that build on it, frees the name, and 
   for (const _ of [1, 2]) expect(await textOn(disks[1] ?? nobody())).toBe('tea');
 });
 
-test('[YJS-12] [HOLD-11] [YJS-8] 200 open documents cost as much at rest as one, and leave the application its budgets', async () => {
+test('[YJS-12] [HOLD-11] 200 open documents cost as much at rest as one, and leave the application its budgets', async () => {
   const [hub, disk, traffic] = [new MemoryHub(), newDisk(), { bytes: 0 }];
   const ben = await editorOf(await open(hub));
   const store = await open(hub, disk, withBandwidth(hub, disk, 100, traffic));

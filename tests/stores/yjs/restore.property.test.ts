@@ -118,7 +118,7 @@ async function expectAgreement(first: Device, ...others: Device[]): Promise<void
 type Story = (history: History, ada: Device, ben: Device) => Promise<void>;
 
 const stories: Record<string, Story> = {
-  async '[BACK-4] restores and edits in turn are exact, and cause no conflict'(history, ada, ben) {
+  async 'restores and edits in turn are exact, and cause no conflict'(history, ada, ben) {
     for (let step = 0; step < 5; step++) {
       const [one, other] = history.random.below(2) ? [ada, ben] : [ben, ada];
       await (history.random.below(2) ? history.restore(one) : history.edit(one));

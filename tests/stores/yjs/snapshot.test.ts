@@ -45,7 +45,7 @@ test('[DAY-1] going back replaces the text only after the keeper has heard of it
   await until(() => read() === 'tea rum gin');
 });
 
-test('[BACK-11] a provider that is disconnected while it waits for the keeper does not go back', async () => {
+test('a provider that is disconnected while it waits for the keeper does not go back', async () => {
   const { provider, restored, answer } = await goingBack();
   provider.disconnect();
   answer();

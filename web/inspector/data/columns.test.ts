@@ -7,7 +7,7 @@ const widthsOf = (rows: readonly Row[], ...conflicted: string[]) =>
   columnsOf(rows, new Set(conflicted)).map(({ width }) => width);
 const wider = (widths: readonly number[]) => widthsOf([row]).map((plain, at) => (widths[at] ?? 0) > plain);
 
-test('[INSP-17] the marks of a conflict have room beside the id and the winning value', () => {
+test('the marks of a conflict have room beside the id and the winning value', () => {
   expect(wider(widthsOf([row], 'n'))).toEqual([true, true, false]);
   expect(wider(widthsOf([row], 'title'))).toEqual([true, false, true]);
 });

@@ -1,4 +1,4 @@
-/** The keys that this tab has seen being deleted. They have no row, so this list leads to their histories ([INSP-16]). */
+/** The keys that this tab has seen being deleted. They have no row, so this list leads to their histories. */
 import { html, LitElement, nothing } from 'lit';
 import { isDelete } from '../../../src/history/key-history.ts';
 import { Writers } from '../../history/history-words.ts';

@@ -356,7 +356,7 @@ test('[STO-4] [ID-2] an heir gets the damaged bytes of a database that was never
   expect([(await unsyncedIn('heir')).damaged, await contentsOf(name)]).toEqual([['changed'], 'nothing']);
 });
 
-test('[API-4] [STO-4] an opening reports its progress through the earlier records', async () => {
+test('[STO-4] an opening reports its progress through the earlier records', async () => {
   await writeEarlier(contentsWith(1100));
   const storage = new IdbStorage(name);
   const onProgress = vi.fn();

@@ -1,7 +1,7 @@
 /**
  * A collection skips the put of an edit that changes nothing, but its caller still expects a put's result: which nodes have the
- * value, and whether they are W. This file derives that result from the copies that the node knows of, without a message
- * ([COLL-32]). In doubt, it says `under`: the quorum is not met.
+ * value, and whether they are W. This file derives that result from the copies that the node knows of, without a message.
+ * In doubt, it says `under`: the quorum is not met.
  */
 import type { Needs } from '../../capabilities/needs.ts';
 import { underPolicy } from '../../dynamo/coordinator/quorum.ts';

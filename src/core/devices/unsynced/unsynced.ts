@@ -96,7 +96,7 @@ export class Unsynced {
     return !this.#isNoteDue && this.#noteWrite === undefined;
   }
 
-  /** Whether the keeper has confirmed all that is here. Only this device's writes are tracked, so each must be of this node's `writer` ([HOST-32]). */
+  /** Whether the keeper has confirmed all that is here. Only this device's writes are tracked, so each must be of this node's `writer`. */
   isAllKept(writer: Actor): boolean {
     const { devices, replica } = this.#parts;
     if (!this.isOn || devices.keeper === undefined || this.#keys.size > 0) return false;

@@ -268,7 +268,7 @@ export class Membership {
     const { now, out, timers, times } = this.#env;
     const since = this.#waiting.get(request);
     if (since === undefined) return;
-    // A failed join makes the store fail to open. So a disk that is slow, but has refused nothing, gets more time ([API-4]).
+    // A failed join makes the store fail to open. So a disk that is slow, but has refused nothing, gets more time.
     if (!this.#wasRefused && now < since + diskTimeoutMs)
       return timers.at(now + times.requestTimeout, { kind: 'end', of: 'event', id: request });
     this.#waiting.delete(request);

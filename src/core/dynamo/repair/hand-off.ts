@@ -455,7 +455,7 @@ export class HandOff {
     );
   }
 
-  /** Whether all that this leaving node has is also at an owner that stays. That may be too few copies for the leave to end ([HOST-32]). */
+  /** Whether all that this leaving node has is also at an owner that stays. That may be too few copies for the leave to end. */
   get isCopiedElsewhere(): boolean {
     const { self, ring, placement, reach, copies, inventory } = this.#env;
     if (ring.members.has(self) || !copies.isHandedOver() || inventory.partitionsOutsideTrees().length > 0) return false;

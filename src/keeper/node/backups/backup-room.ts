@@ -1,7 +1,7 @@
 /**
- * Brings the backup of one room up to date ([KEEP-30]). A backup has the layout of a keeper's folder.
+ * Brings the backup of one room up to date. A backup has the layout of a keeper's folder.
  * The invariant: at each moment, it has the room's previous database or the new one, and a record that is no older.
- * A previous copy with data that the room lacks is set aside first ([KEEP-35]).
+ * A previous copy with data that the room lacks is set aside first.
  */
 
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** Hands rooms of a backup to a keeper's folder, whose server may run ([KEEP-31]). The invariant: it submits only whole, sound rooms. */
+/** Hands rooms of a backup to a keeper's folder, whose server may run. The invariant: it submits only whole, sound rooms. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-/** Finds the room of a backup at a keeper ([KEEP-32]). After a loss, devices have a room kept again under another id. */
+/** Finds the room of a backup at a keeper. After a loss, devices have a room kept again under another id. */
 import type { RoomRecord } from '../../record.ts';
 import { isSameRoom, namesOf } from '../../same-room.ts';
 import type { KeeperFolder } from '../folder.ts';

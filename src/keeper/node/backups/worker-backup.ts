@@ -1,4 +1,4 @@
-/** Copies a room of a Worker into a SQLite file, as a keeper's folder has it ([EDGE-20]). */
+/** Copies a room of a Worker into a SQLite file, as a keeper's folder has it. */
 import { writeFileSync } from 'node:fs';
 import { formatted, progress } from '../../../node/commands/output.ts';
 import { openSqlite } from '../../../node/sqlite/sqlite.ts';

@@ -1,4 +1,4 @@
-/** A keeper on Cloudflare, as the commands see it ([EDGE-20]). The invariant: the token goes only to the given URL, and never in the clear over a network. */
+/** A keeper on Cloudflare, as the commands see it. The invariant: the token goes only to the given URL, and never in the clear over a network. */
 
 import { counted, messageOf, progress } from '../../../node/commands/output.ts';
 import type { KeptRoom } from '../../../server/admit.ts';

@@ -1,4 +1,4 @@
-/** Sends rooms of a backup to a Worker, which merges them ([EDGE-20]). The invariant: it sends only sound rooms that have something to add. */
+/** Sends rooms of a backup to a Worker, which merges them. The invariant: it sends only sound rooms that have something to add. */
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

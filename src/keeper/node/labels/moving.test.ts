@@ -74,7 +74,7 @@ test.each([
   ['repeated', 'two disks'],
   ['reversed', 'one disk'],
   ['reversed', 'two disks'],
-])('[KEEP-55] a move that is cut off at any step can be %s, on %s', async (remedy, disks) => {
+])('a move that is cut off at any step can be %s, on %s', async (remedy, disks) => {
   disk.isTwoDisks = disks === 'two disks';
   let steps = 1;
   for (; steps < 40; steps++) {
@@ -94,7 +94,7 @@ test.each([
   expect(steps).toBeLessThan(40);
 });
 
-test('[KEEP-55] a move refuses another unfinished move, the labels of a third keeper, and a second copy', async () => {
+test('a move refuses another unfinished move, the labels of a third keeper, and a second copy', async () => {
   const [one, two, three] = [filled(newFolder()), newFolder(), newFolder()];
   await expect(move(one, two, 8)).rejects.toThrow('cut off');
   await expect(move(one, three)).rejects.toThrow(`repeat "tabring move ${label}`);

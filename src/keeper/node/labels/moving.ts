@@ -1,5 +1,5 @@
 /**
- * Moves labels with their rooms between the folders of two keepers, whose servers may run ([KEEP-55]):
+ * Moves labels with their rooms between the folders of two keepers, whose servers may run:
  *
  *   both folders note the move in move.json ──► both give up the labels ──► their servers close those rooms
  *                                           ──► the files move ──► the target takes the labels

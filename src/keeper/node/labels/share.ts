@@ -1,5 +1,5 @@
 /**
- * The share of all rooms that a keeper's folder has, if there are several keepers ([KEEP-54], [KEEP-55]).
+ * The share of all rooms that a keeper's folder has, if there are several keepers ([KEEP-54]).
  *
  *   labels     the labels of its rooms. Without this file, it has all labels
  *   replaced   names and handles of replaced secrets whose rooms may be at another keeper, a line each

@@ -1,4 +1,4 @@
-/** Up to 1.3.0, the keeper's report had the name `keeper.json`, for which nodemon restarts a server ([KEEP-82]). */
+/** Up to 1.3.0, the keeper's report had the name `keeper.json`, for which nodemon restarts a server. */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 

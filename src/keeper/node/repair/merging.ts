@@ -1,5 +1,5 @@
 /**
- * Makes one file of a room and its twins or its backups, without what came under a revoked secret ([SEC-26], [KEEP-31]).
+ * Makes one file of a room and its twins or its backups, without what came under a revoked secret ([SEC-26]).
  * The invariant: it changes no key in their files, and submits a replacement. The room's own file is set aside when that is installed.
  */
 

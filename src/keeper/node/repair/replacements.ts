@@ -1,5 +1,5 @@
 /**
- * Puts another database in the place of a room's: a merged one, or what a damaged one still had ([KEEP-31], [KEEP-33]).
+ * Puts another database in the place of a room's: a merged one, or what a damaged one still had ([KEEP-33]).
  *
  *   drafts/ID.TIME-CAUSE     is being written, and counts for nothing
  *   incoming/ID.TIME-CAUSE   is whole. The holder of the folder's lock installs it before the room opens again.

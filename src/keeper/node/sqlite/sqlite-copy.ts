@@ -1,5 +1,5 @@
 /**
- * Copies a node's SQLite file as of one commit, while another process may write to it ([KEEP-30]).
+ * Copies a node's SQLite file as of one commit, while another process may write to it.
  * The invariant: it changes neither the file nor its log, and takes no lock for which the writer would wait.
  */
 import { createReadStream, createWriteStream, existsSync, rmSync, writeFileSync } from 'node:fs';

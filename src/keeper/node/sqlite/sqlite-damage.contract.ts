@@ -105,7 +105,7 @@ export function damageTests(): void {
     await storage.close();
   });
 
-  test('[KEEP-30] a checkpoint does not wait for a reader, and follows when that has gone', async () => {
+  test('a checkpoint does not wait for a reader, and follows when that has gone', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     try {
       const storage = await written(80, 1);

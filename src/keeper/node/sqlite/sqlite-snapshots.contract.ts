@@ -308,7 +308,7 @@ export function snapshotTests(): void {
     },
   );
 
-  test('[KEEP-31] [KEEP-35] a delete that only the reaped set remembers holds against an old backup', async () => {
+  test('a delete that only the reaped set remembers holds against an old backup', async () => {
     const [backup, empty] = [newPath(), newPath()];
     const isNews = (copy: string, room: string, until?: number) =>
       withSqlite(copy, {}, (a) => withSqlite(room, {}, (b) => hasNews(a, b, Date.now(), until)));

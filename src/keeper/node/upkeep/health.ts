@@ -1,4 +1,4 @@
-/** The faults that keep the keeper from storing ([KEEP-34]). The invariant: these texts are public, so they name no path and no room. */
+/** The faults that keep the keeper from storing. The invariant: these texts are public, so they name no path and no room. */
 import { statfsSync } from 'node:fs';
 import { counted } from '../../../node/commands/output.ts';
 

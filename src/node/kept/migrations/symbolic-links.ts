@@ -1,5 +1,5 @@
 /**
- * Before 1.0.0, a kept node made a symbolic link for each further secret, where it now writes an alias ([HOST-12]).
+ * Before 1.0.0, a kept node made a symbolic link for each further secret, where it now writes an alias.
  * A link is only read. Replacing it would gain nothing, and could fail on a full disk or beside a second process.
  */
 import { lstatSync, readlinkSync } from 'node:fs';

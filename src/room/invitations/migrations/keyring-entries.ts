@@ -1,4 +1,4 @@
-/** Before the keyring, a browser remembered only two links for a page: its last room, and the last that it had made ([INV-4]). */
+/** Before the keyring, a browser remembered only two links for a page: its last room, and the last that it had made. */
 import type { RoomOfLink } from '../invitation-url.ts';
 
 interface Entries {
