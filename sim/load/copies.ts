@@ -21,7 +21,7 @@ export function copies(world: World, clients: Clients, meanMs: number): Workload
     session.get(key, 0, (copy) => exported.set(key, [copy, ...(exported.get(key) ?? [])].slice(0, copiesMax)));
   }
 
-  /** As `putCopy` does it. */
+  /** Makes the writes of `putCopy`, all at once. The room already has the siblings that the last one would wait for. */
   function importKey({ host }: ClientSession, key: string): void {
     const copy = world.random.pick(exported.get(key) ?? []);
     if (copy === undefined) return;

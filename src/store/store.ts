@@ -53,7 +53,7 @@ import { eventsOf } from './monitoring/trace-events.ts';
 import { expectReply, replicaStateOf } from './requests/answers.ts';
 import { awaitable } from './requests/batch.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './requests/bulk-requests.ts';
-import { asRestore, type CopyOptions, leastOf, ofWriters, onUnreadable, writesOf } from './requests/copies.ts';
+import { asRestore, type CopyOptions, ofWriters, onUnreadable, putWrites } from './requests/copies.ts';
 import { type KeysRequest, keysOf } from './requests/keys.ts';
 import { configureRing, removeMember, revokeSecret, rotateSecret } from './ring-changes.ts';
 import type { StoreSettings } from './settings.ts';
@@ -201,10 +201,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   async putCopy(key: string, copy: KeyCopy, options: CopyOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
     const given = { ...this.#checkOptions('putCopy', options), ...ofBatchJob, isRestore: options[asRestore] };
-    const writes = writesOf(key, copy).map(([value, write]) =>
-      this.#parts.requests.write(key, value, write.deleted, given, write),
-    );
-    return leastOf(await Promise.all(writes));
+    return putWrites(key, copy, (value, write) => this.#parts.requests.write(key, value, write.deleted, given, write));
   }
 
   async update(

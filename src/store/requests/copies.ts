@@ -29,7 +29,7 @@ export interface CopyOptions extends RequestOptions {
 }
 
 /** The writes of a copy, each with its value. Throws ContextError, TypeError. */
-export function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Array, CopiedWrite])[] {
+function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Array, CopiedWrite])[] {
   const { seen, live } = seenIn(isObject(copy) ? copy.context : undefined, key);
   const isWhole = seen.length > 0 && Array.isArray(copy.values) && copy.values.length === live.length;
   if (!isWhole)
@@ -40,9 +40,20 @@ export function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Arr
   return copiedWrites({ seen, live }).map((write, at) => [values[at] ?? new Uint8Array(), write]);
 }
 
-/** The receipt that holds for all writes of a copy. */
-export function leastOf(receipts: readonly Receipt[]): Receipt {
-  const [least] = receipts.toSorted((one, other) => one.acks.length - other.acks.length);
-  if (least === undefined) throw new Error('a copy has a write');
-  return least;
+/**
+ * Makes the writes of a copy with `put`, and resolves with the receipt that holds for all. The last write waits for the others, since it
+ * drops the versions that they replace.
+ */
+export async function putWrites(
+  key: string,
+  copy: KeyCopy,
+  put: (value: Uint8Array, write: CopiedWrite) => Promise<Receipt>,
+): Promise<Receipt> {
+  const writes = writesOf(key, copy);
+  const last = writes.pop();
+  if (last === undefined) throw new Error('a copy has a write');
+  // A lone write begins within the call, so that it keeps its place among the caller's requests.
+  if (writes.length === 0) return put(...last);
+  const receipts = [...(await Promise.all(writes.map((write) => put(...write)))), await put(...last)];
+  return receipts.reduce((least, receipt) => (receipt.acks.length < least.acks.length ? receipt : least));
 }

@@ -6,6 +6,7 @@ import { type ImportOptions, importRoom } from '../../../src/backup/restore/impo
 import { exportRoom } from '../../../src/backup/room-file/export-room.ts';
 import type { FileSource } from '../../../src/backup/room-file/lines.ts';
 import { utf8Of } from '../../../src/core/basics/utf8.ts';
+import { KeyRequests } from '../../../src/store/requests/key-requests.ts';
 import { type CartItems, ring, within } from '../../../src/store/store.fixture.ts';
 
 type Room = Store<CartItems>;
@@ -165,6 +166,33 @@ describe('a backup', () => {
     const file = await fileOf(room);
     expect([await take(room, file), await take(other, file)]).toEqual([['same'], ['added']]);
     expect(await textsOf(other, 'photos')).toHaveLength(count);
+  });
+});
+
+describe('an import that ends between the siblings of a key', () => {
+  test.each([
+    ['first', 0],
+    ['second', 1],
+  ])('[COPY-1] [VER-26] keeps the version that the missing %s sibling replaces', async (_, place) => {
+    const [room, other] = [await newRoom(), await newRoom()];
+    await set(other, 'list', 'tea');
+    await take(room, await fileOf(other));
+    const { context } = await within(other.get('list'));
+    for (const at of [0, 1])
+      await within(at === place ? other.put('list', ['tea', 'milk'], { context }) : other.put('list', ['rum']));
+    const file = await fileOf(other);
+
+    const { write } = KeyRequests.prototype;
+    using failing = vi.spyOn(KeyRequests.prototype, 'write').mockImplementation(function (this: KeyRequests, ...given) {
+      const isLost = new TextDecoder().decode(given[1]).includes('milk');
+      return isLost ? Promise.reject(new Error('interrupted')) : write.apply(this, given);
+    });
+    expect(await take(room, file)).toEqual(['interrupted']);
+    expect(await textsOf(room, 'list')).toContain('["tea"]');
+
+    failing.mockRestore();
+    await take(room, file);
+    expect(await textsOf(room, 'list')).toEqual(['["rum"]', '["tea","milk"]']);
   });
 });
 

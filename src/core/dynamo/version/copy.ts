@@ -2,12 +2,12 @@
  * Turns an exported copy of a key back into puts, one for each sibling, as an import needs them ([COPY-1]). Each put keeps the name (dot) of
  * its original write. So the copy merges as a replica would: newer data stays, and deletions hold.
  *
- * The invariant: each write is a part of the state that is true by itself. So the writes may arrive in any order, and a missing
- * write costs no other version.
+ * The invariant: a missing write costs no other version. A copy does not say which sibling has replaced which version. So only its last write
+ * replaces any, and the caller makes that write after all others are stored ([VER-26]).
  */
 import type { Dot } from '../../ids.ts';
 import type { Seen } from './seen.ts';
-import { type KeyContext, partOf } from './state.ts';
+import { type KeyContext, onlyVersions, partOf } from './state.ts';
 
 /** The fields of a put that repeats a write under its own name. */
 export interface CopiedWrite {
@@ -34,5 +34,8 @@ function copiedWrite(dot: Dot, seen: Seen, deleted: boolean): CopiedWrite {
 export function copiedWrites(copy: KeyContext): CopiedWrite[] {
   const [last] = lastOfEachWriter(copy.seen);
   if (copy.live.length === 0 && last) return [copiedWrite(last, copy.seen, true)];
-  return copy.live.map((version) => copiedWrite(version.dot, partOf(copy, [version]).seen, false));
+  return copy.live.map((version) => {
+    const { seen } = version === copy.live.at(-1) ? partOf(copy, [version]) : onlyVersions(copy, [version]);
+    return copiedWrite(version.dot, seen, false);
+  });
 }
