@@ -1,30 +1,49 @@
 /**
  * Moves rows from the log into the segments, so that an opening reads little, and replaced rows take no space ([STO-41]). Each step
- * replaces a few segments in one strict transaction. Commits go on meanwhile, and wait for one step at most.
+ * is one strict transaction, which replaces a few segments, or deletes the oldest records of the log. Commits go on meanwhile, and wait for one step at most.
  *
  * The invariant: a row stays in the log until its segment has it, and no longer than the later rows of its key. Applying the log to newer
  * segments gives the same rows, so a tab may end after any step. The next compaction does not write those segments again.
  */
 import { placeIn } from '../../core/basics/sorted.ts';
 import { gone, type Log, type LogRecord, merge } from './log.ts';
-import { deleteRecords, divide } from './records.ts';
-import { byKey, deletes, hasEntry, type Row } from './rows.ts';
+import { deleteRecords, divide, recordBytes, weightOf } from './records.ts';
+import { deletes, hasEntry, type Row } from './rows.ts';
 import { nameOf, type SegmentKey } from './schema.ts';
 import { type Span, spanFor, spansOf } from './segments.ts';
 import { writeAtOnce } from './writing.ts';
 
-/** The most that one step takes: segments or records of the log, and rows. */
+/** The most that one step takes: full records or segments, and rows. */
 interface Budget {
   readonly records: number;
   readonly rows: number;
 }
 
 const budgets = {
-  /** For each record that commits have appended during the last step. So steps stay short, and the log cannot outrun them. */
   usual: { records: 8, rows: 500 },
   /** A browser may need space for all that a transaction writes, whatever it deletes. In Chromium, even a refused one takes space if it is large. */
   tight: { records: 1, rows: 200 },
 };
+
+/**
+ * Paces all work on the log. `step` does the first of the items that it gets, and resolves with their number. A step gets the usual budget
+ * for each full record that commits have appended during the step before. So small commits wait for short steps, however many they are,
+ * and large ones cannot outrun the work.
+ */
+async function inSteps<T>(
+  log: Log,
+  items: readonly T[],
+  isTight: boolean,
+  step: (left: readonly T[], budget: Budget) => Promise<number>,
+): Promise<void> {
+  const { usual, tight } = budgets;
+  for (let done = 0, times = 1; done < items.length;) {
+    const before = log.appendedWeight;
+    const budget = isTight ? tight : { records: times * usual.records, rows: times * usual.rows };
+    done += await step(items.slice(done), budget);
+    times = Math.max(1, Math.round((log.appendedWeight - before) / recordBytes));
+  }
+}
 
 /** Rows of the log, and the span that gets them. A database without segments has none. */
 interface Share {
@@ -34,12 +53,25 @@ interface Share {
 
 /** Empties the log. `isTight`: the disk is full. Rejects if it refuses a step. */
 export async function compact(log: Log, isTight: boolean): Promise<void> {
-  const keys = log.records.map(({ key }) => key);
+  const records = [...log.records];
   const rows = presentRows(
     log,
-    log.records.flatMap((record) => record.rows),
+    records.flatMap((record) => record.rows),
   );
   await moveToSegments(log, rows, isTight);
+  await inSteps(log, records, isTight, (left, budget) => dropOldest(log, left, budget));
+  log.forget(rows);
+}
+
+/** Deletes the first of these records, with which the log begins. Resolves with their number. */
+async function dropOldest(log: Log, records: readonly LogRecord[], budget: Budget): Promise<number> {
+  const keys: IDBValidKey[] = [];
+  let weight = 0;
+  for (const { key, rows } of records) {
+    if (weight >= budget.records * recordBytes) break;
+    weight += weightOf(rows);
+    keys.push(key);
+  }
   await writeAtOnce(log.database, ['entries', 'spares', 'damaged'], true, (transaction) => {
     // The range includes a commit that the browser has stored, although it has reported a failure.
     const last = keys.findLast((key) => typeof key === 'number' && !log.damaged.has(nameOf(key)));
@@ -49,7 +81,7 @@ export async function compact(log: Log, isTight: boolean): Promise<void> {
   });
   log.records = log.records.slice(keys.length);
   for (const key of keys) log.damaged.delete(nameOf(key));
-  log.forget(rows);
+  return keys.length;
 }
 
 /** Compacts only the deleted keys, so that their values leave the disk ([STO-46]). Rejects if the disk refuses a step. */
@@ -62,13 +94,12 @@ export async function purge(log: Log, isTight: boolean): Promise<void> {
   const keys = new Set(rows.map(({ key }) => key));
   const records = log.records.filter((record) => record.rows.some(({ key }) => keys.has(key)));
   await moveToSegments(log, rows, isTight);
-  const { records: length } = budgets[isTight ? 'tight' : 'usual'];
-  for (let at = 0; at < records.length; at += length) await strip(log, records.slice(at, at + length), keys);
+  await inSteps(log, records, isTight, (left, budget) => strip(log, left.slice(0, budget.records), keys));
   log.forget(rows);
 }
 
-/** Writes these records of the log again, without the rows of these keys. */
-async function strip(log: Log, records: readonly LogRecord[], keys: ReadonlySet<string>): Promise<void> {
+/** Writes these records of the log again, without the rows of these keys. Resolves with their number. */
+async function strip(log: Log, records: readonly LogRecord[], keys: ReadonlySet<string>): Promise<number> {
   const left = new Map(records.map((record) => [record, record.rows.filter(({ key }) => !keys.has(key))]));
   // The next opening would take their rows for newer than those in the segments.
   const doubtful = [...log.doubtful];
@@ -82,29 +113,25 @@ async function strip(log: Log, records: readonly LogRecord[], keys: ReadonlySet<
   log.records = log.records
     .map((record) => ({ key: record.key, rows: left.get(record) ?? record.rows }))
     .filter(({ key, rows }) => rows.length > 0 || log.damaged.has(nameOf(key)));
+  return records.length;
 }
 
 /** Writes the damaged segments again, with the rows that are left of them. */
 export async function mend(log: Log): Promise<void> {
-  for (const span of log.spans.filter((each) => isDamaged(log, each))) await step(log, [{ span, rows: [] }]);
+  for (const span of log.spans.filter((each) => isDamaged(log, each))) await replaceSegments(log, [{ span, rows: [] }]);
 }
 
 /** The tail's row for each key of these rows, sorted. */
 export const presentRows = (log: Log, rows: readonly Row[]): Row[] =>
-  [...new Set(rows.map(({ key }) => key))].flatMap((key) => log.tail.get(key) ?? []).sort(byKey);
+  [...new Set(rows.map(({ key }) => key))].sort().flatMap((key) => log.tail.get(key) ?? []);
 
 /** Takes the result of `presentRows`, and leaves the log as it is. Rejects if the disk refuses a step. */
-export async function moveToSegments(log: Log, rows: readonly Row[], isTight: boolean): Promise<void> {
-  for (let done = 0, times = 1; done < rows.length;) {
-    const { usual, tight } = budgets;
-    const budget = isTight ? tight : { records: times * usual.records, rows: times * usual.rows };
-    const shares = sharesOf(log.spans, rows.slice(done, done + budget.rows), budget);
-    const recordsBefore = log.records.length;
-    await step(log, shares);
-    done += rowsOf(shares).length;
-    times = Math.max(1, log.records.length - recordsBefore);
-  }
-}
+export const moveToSegments = (log: Log, rows: readonly Row[], isTight: boolean): Promise<void> =>
+  inSteps(log, rows, isTight, async (left, budget) => {
+    const shares = sharesOf(log.spans, left.slice(0, budget.rows), budget);
+    await replaceSegments(log, shares);
+    return rowsOf(shares).length;
+  });
 
 const rowsOf = (shares: readonly Share[]): Row[] => shares.flatMap(({ rows }) => rows);
 
@@ -124,7 +151,7 @@ function sharesOf(spans: readonly Span[], rows: readonly Row[], budget: Budget):
   return shares;
 }
 
-async function step(log: Log, shares: readonly Share[]): Promise<void> {
+async function replaceSegments(log: Log, shares: readonly Share[]): Promise<void> {
   const { database, damage, earlier } = log;
   const changes = (await Promise.all(shares.map((share) => mergedShare(log, share)))).flat();
   if (changes.length === 0 && !earlier) return;

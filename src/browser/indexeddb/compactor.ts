@@ -7,7 +7,7 @@
 import { backoff } from '../../core/basics/backoff.ts';
 import { compact, mend, purge } from './compaction.ts';
 import type { Log } from './log.ts';
-import { bytesIn, recordBytes } from './records.ts';
+import { recordBytes, weightOf } from './records.ts';
 import type { Reserve } from './reserve.ts';
 import { nameOf } from './schema.ts';
 import { type Span, spanFor } from './segments.ts';
@@ -16,8 +16,8 @@ import { isFull } from './writing.ts';
 
 const share = 1 / 3;
 
-/** In bytes: what a record of the log costs beyond its rows, and what a compaction costs beyond its segments. */
-const overhead = { record: 1024, compaction: 384 * 1024 };
+/** The cost in bytes of a compaction beyond its segments. */
+const overhead = 384 * 1024;
 
 /** In ms: from a commit to the job that it calls for. Further commits do not put a job off, and share it. */
 const delayMs = { compaction: 1000, sweep: 5000 };
@@ -91,17 +91,17 @@ export class Compactor {
     if (this.#sums.records !== records) this.#sums = { records, counted: 0, bytes: 0, spans: new Set() };
     const sums = this.#sums;
     for (const { rows } of records.slice(sums.counted)) {
-      sums.bytes += bytesIn(rows) + overhead.record;
+      sums.bytes += weightOf(rows);
       for (const { key } of rows) sums.spans.add(spanFor(spans, key));
     }
     sums.counted = records.length;
-    if (sums.bytes >= share * (sums.spans.size * recordBytes + overhead.compaction)) return true;
+    if (sums.bytes >= share * (sums.spans.size * recordBytes + overhead)) return true;
     return records.some(({ key }) => this.#isTight || (damaged.size > 0 && damaged.has(nameOf(key))));
   }
 
   async #compact(): Promise<void> {
     if (this.#isDue()) {
-      // Until its last step, a compaction takes space, and that of the reserve is for deletes.
+      // Until it deletes the log, a compaction takes space, and that of the reserve is for deletes.
       if (this.#reserve.isMissing) await this.#reserve.restore();
       await compact(this.#log, this.#isTight);
       this.#isTight = false;

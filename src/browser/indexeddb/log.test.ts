@@ -382,6 +382,32 @@ test('[STO-41] a commit waits for one short step of a compaction at most', async
   expect(meanwhile).toBeLessThan(written() / 3);
 });
 
+test('[STO-41] under many small commits, no step of a compaction grows with the log or with their number', async () => {
+  const keys = keysOf('a/', 3000);
+  await write(keys.map((key) => writeOf(key, 400)));
+  await rest();
+  const edit = (at: number) => write([writeOf(keys[(at * 7919) % keys.length] ?? '', 400)]);
+  for (let at = 0; at < 600; at++) await edit(at);
+  const logKeys = (await recordsIn('entries')).map(([key]) => key).filter((key) => !isSegmentKey(key));
+  const deletes = vi.spyOn(IDBObjectStore.prototype, 'delete');
+  let isOver = false;
+  void rest().then(() => {
+    isOver = true;
+  });
+  for (let at = 0; !isOver; at++) await edit(at);
+
+  const calls = deletes.mock.calls.map(([key], at) => ({ key, store: deletes.mock.contexts[at] as IDBObjectStore }));
+  const ofEntries = calls.filter(({ store }) => store.name === 'entries');
+  const replaced = ofEntries.filter(({ key }) => Array.isArray(key));
+  const steps = [...Map.groupBy(replaced, ({ store }) => store.transaction).values()];
+  expect(Math.max(...steps.map(({ length }) => length))).toBe(8);
+  const gone = ofEntries.flatMap(({ key }) =>
+    key instanceof IDBKeyRange ? logKeys.filter((each) => key.includes(each)).length : [],
+  );
+  expect(gone.at(-1)).toBe(600);
+  expect(Math.max(...gone.map((sum, at) => sum - (gone[at - 1] ?? 0)))).toBeLessThanOrEqual(128);
+});
+
 test('[STO-41] large commits without a pause do not outrun the compaction', async () => {
   const keys = keysOf('a/', 4000);
   await write(keys.map((key) => writeOf(key, 400)));
@@ -406,7 +432,7 @@ test('[STO-41] a visit of 0.3 s compacts a long log that it finds, although it n
   expect((await recordsIn('entries')).filter(([key]) => !isSegmentKey(key))).toHaveLength(2);
 });
 
-test('[STO-41] visits that each end after one step finish a compaction', async () => {
+test('[STO-41] visits that each end after one step write all segments, and go on to delete the log', async () => {
   const keys = keysOf('a/', 1500);
   await write(keys.map((key) => writeOf(key, 100)));
   let steps = 0;
@@ -416,7 +442,9 @@ test('[STO-41] visits that each end after one step finish a compaction', async (
     await reopen();
     await rest();
   }
-  expect((await recordsIn('entries')).every(([key]) => isSegmentKey(key))).toBe(true);
+  const stored = (await recordsIn('entries')).map(([key]) => key);
+  expect(stored.filter(isSegmentKey).at(-1)?.[2]).toBe(keys.at(-1));
+  expect(stored).not.toContain(1);
   expect([...(await entriesOf(await reopen())).keys()]).toEqual(keys);
 });
 

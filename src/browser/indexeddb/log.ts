@@ -10,7 +10,7 @@ import type { SyncNote } from '../../core/notes/sync-note.ts';
 import type { Damage } from './damage.ts';
 import { type Earlier, isUpgraded, mayHaveEarlier, readEarlier } from './migrations/reader.ts';
 import { hasAll, readAtOnce, readEach, readRuns, SharedReads } from './reading.ts';
-import { addRecord, type Copied, intactRow, intactRows, salvage } from './records.ts';
+import { addRecord, type Copied, intactRow, intactRows, salvage, weightOf } from './records.ts';
 import { byKey, over, type Row } from './rows.ts';
 import { isSegmentKey, nameOf, numberOf, type SegmentKey } from './schema.ts';
 import { placeOf, runsOf, type Span, spansOf } from './segments.ts';
@@ -42,6 +42,8 @@ export class Log {
   readonly tail = new Map<string, Row>();
   /** In their order. Commits append to this array, and compaction replaces it. */
   records: LogRecord[] = [];
+  /** The weight of all records that the log has got in this opening, also of those that are gone. */
+  appendedWeight = 0;
   spans: readonly Span[] = [];
   /** Rows between the log and the segments, which are in the tail too. */
   earlier: Earlier | undefined;
@@ -111,6 +113,7 @@ export class Log {
   /** The log on the disk has this record. */
   appended(key: IDBValidKey, rows: readonly Row[]): void {
     this.records.push({ key, rows });
+    this.appendedWeight += weightOf(rows);
     this.apply(rows);
   }
 

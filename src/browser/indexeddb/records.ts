@@ -19,6 +19,9 @@ const sealBytes = 8;
 
 export const bytesIn = (rows: readonly Row[]): number => rows.reduce((sum, { bytes }) => sum + bytes.length, 0);
 
+/** The cost in bytes of a record of the log with these rows. Each record counts 1 KiB, since a browser takes long even for a short one. */
+export const weightOf = (rows: readonly Row[]): number => bytesIn(rows) + 1024;
+
 /** Divides the rows among records of about the same size. */
 export function divide(rows: readonly Row[]): Row[][] {
   const total = bytesIn(rows);
