@@ -1,4 +1,5 @@
 /** A page is opened again after something happened to it or to its databases. */
+import { deleteDB } from 'idb';
 import { afterEach, expect, test, vi } from 'vitest';
 import { edges, signaling } from '../../../src/browser/page.fixture.ts';
 import { ServerAddress } from '../../../src/network/signaling/server-address.ts';
@@ -97,6 +98,22 @@ test('[STO-30] [STO-45] on a full disk, a node shows its data, and refuses write
   filling.mockRestore();
   await store.put('k', Uint8Array.of(3), { context });
   expect((await store.get('k')).values).toEqual([Uint8Array.of(3)]);
+});
+
+test('[STO-45] in an origin that is too full for a reserve, a delete fails as full, and says where to free space', async () => {
+  const { options } = await closedIn('no reserve');
+  await deleteDB('tabring/reserve');
+  const filling = fillDisk();
+  await using store = await openStore(options);
+  await expect(store.delete('k')).rejects.toMatchObject({
+    reason: 'full',
+    message: expect.stringContaining('outside of this room'),
+  });
+  await expect(store.put('more', Uint8Array.of(2))).rejects.toMatchObject({ reason: 'full' });
+  expect((await store.get('k')).values).toEqual([Uint8Array.of(1)]);
+  filling.mockRestore();
+  await store.delete('k');
+  expect((await store.get('k')).values).toEqual([]);
 });
 
 const refuseOpenings = (error: DOMException) => () =>
