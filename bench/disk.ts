@@ -85,7 +85,7 @@ const rewrite: Work = {
     }
     await using tab = await visit();
     await tab.rest();
-    return { ...figures, 'next visit': tab.used() };
+    return { ...figures, 'next visit': tab.used(), ...(await tab.page.evaluate(storedBytes)) };
   },
 };
 
