@@ -30,6 +30,6 @@ export function readArguments<const C extends ParseArgsConfig>(config: C): Retur
 
 /** The message does not quote an argument that may have a secret. */
 export function unusedArgument(argument: string, why: string): UsageError {
-  const name = /#|%23|s=/.test(argument) ? 'a further link' : `the argument "${argument}"`;
+  const name = /#|%23|s=/.test(argument) ? 'an extra link' : `the argument "${argument}"`;
   return new UsageError(`${name} is not used: ${why}`);
 }

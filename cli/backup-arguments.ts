@@ -21,7 +21,7 @@ export function backupArguments(args: readonly string[]): BackupArguments {
   const [path = '', second] = positionals;
   if (path.trim() === '') throw new UsageError('name the folder of the backup');
   if (second !== undefined)
-    throw unusedArgument(second, "a room needs --room before it, and the keeper's folder --data");
+    throw unusedArgument(second, "put --room before a room, and --data before the keeper's folder");
   if (isUrl(path)) throw new UsageError("name the folder of the backup, and put --data before the Worker's URL");
   const [keeper, backup] = [keeperAt(values.data), new KeeperFolder(path)];
   if (

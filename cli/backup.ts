@@ -107,12 +107,14 @@ function reportOthers(source: Source, backup: KeeperFolder): void {
       )
     )
       console.log(
-        printable(`${heir} lacks data of its earlier backup ${id}: ${restoreCommand(source, backup, id)} adds it`),
+        printable(
+          `${heir} lacks some data from its earlier backup ${id}: to add it, run ${restoreCommand(source, backup, id)}`,
+        ),
       );
   }
   if (gone.length > 0)
     console.log(
-      `The backup also has ${counted(gone.length, 'room')} that the keeper lacks, and may have the only copy. ${restoreCommand(source, backup, 'ID')} brings one back: ${gone.join(' ')}`,
+      `The backup also has ${counted(gone.length, 'room')} that the keeper lacks, and may have the only copy. To bring one back, run ${restoreCommand(source, backup, 'ID')}: ${gone.join(' ')}`,
     );
 }
 
@@ -127,7 +129,7 @@ function lock(backup: KeeperFolder): () => void {
   } catch (error) {
     throw fileError(error, 'write', backup.path);
   }
-  throw new Error(`another backup writes to ${backup.path}: wait until it has ended`);
+  throw new Error(`another backup is writing to ${backup.path}: wait until it finishes`);
 }
 
 async function backUp(source: Source, backup: KeeperFolder): Promise<void> {
@@ -144,14 +146,14 @@ async function backUp(source: Source, backup: KeeperFolder): Promise<void> {
       else if (aside !== undefined)
         console.log(
           printable(
-            `${id} lacks data of its previous backup, which stays in ${aside.files.path}: ${restoreCommand(source, backup, id)} adds it`,
+            `${id} lacks some data from its previous backup, which stays in ${aside.files.path}: to add it, run ${restoreCommand(source, backup, id)}`,
           ),
         );
     } catch (error) {
       // The room was forgotten meanwhile.
       if (await source.isGone(id)) continue;
       counts.failed += 1;
-      reportFailure(`${id} is not backed up, and keeps any earlier backup`, error);
+      reportFailure(`${id} was not backed up, and any earlier backup of it is kept`, error);
     }
   }
   const summary = Object.entries(counts).map(([name, count]) => `${formatted(count)} ${name}`);

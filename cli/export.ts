@@ -18,7 +18,7 @@ If the export is empty or lacks keys, an existing FILE stays, the export goes to
 and the command exits with code 1. Any other empty export only prints a warning.
 
 An unreachable file, such as a photo, does not stop the export from replacing FILE. The command copies
-that file from the old FILE. If this lacks it too, the command names it and exits with code 1.
+that file from the old FILE. If that lacks it too, the command names it and exits with code 1.
 
 Without FILE, the command writes to standard output and escapes non-ASCII characters,
 because some shells would corrupt them.
@@ -30,7 +30,7 @@ export async function run(args: readonly string[]): Promise<void> {
   const { values, positionals } = readArguments({ args: [...args], options: visitOptions, allowPositionals: true });
   const { link, files } = linkAndFiles(positionals);
   const [named, further] = files;
-  if (further !== undefined) throw unusedArgument(further, 'an export has one file');
+  if (further !== undefined) throw unusedArgument(further, 'export writes only one file');
   const file = named === '-' ? undefined : named;
   if (file !== undefined) await checkWritable(file);
   await visit(link ?? (await linkOfStandardInput()), values, async (store) => {
@@ -75,7 +75,8 @@ function report({ lines, missingFiles, copiedFiles }: DetailedExport): void {
   console.error(`Exported ${counted(keys - failed, 'key')}.`);
   if (keys === 0) console.error('Warning: the export is empty. Check the invitation, and any --prefix.');
   const failedKeys = failed - missingFiles().length;
-  if (failedKeys > 0) console.error(`${counted(failedKeys, 'key')} could not be read: the lines say why.`);
+  if (failedKeys > 0)
+    console.error(`${counted(failedKeys, 'key')} could not be read: their lines in the export say why.`);
   if (copiedFiles() > 0)
     console.error(`Note: the export has ${counted(copiedFiles(), 'unreachable file')} from the previous backup.`);
   for (const name of missingFiles())
@@ -88,7 +89,7 @@ function report({ lines, missingFiles, copiedFiles }: DetailedExport): void {
   if (coverage < 1) {
     const share = Math.ceil((1 - coverage) * 100);
     console.error(
-      `Keys may be missing: no owner answered for ${share}% of the ring, and ${away} could not be asked. Open the tabs that are away, and export again.`,
+      `Keys may be missing: no owner answered for ${share}% of the ring, and ${away} could not be asked. Open the missing tabs, and export again.`,
     );
   } else if (unreached.length > 0) {
     console.error(

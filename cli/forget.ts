@@ -23,7 +23,7 @@ export async function run(args: readonly string[]): Promise<void> {
   const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
   const [name, second] = positionals;
   if (name === undefined) throw new UsageError('name the room to forget, as "tabring status" prints it');
-  if (second !== undefined) throw unusedArgument(second, 'forget takes one room, and a folder needs --data before it');
+  if (second !== undefined) throw unusedArgument(second, 'forget takes one room. Put --data before a folder');
   const keeper = keeperAt(values.data);
   const room = await (keeper instanceof WorkerClient ? onWorker(keeper, name) : inFolder(keeper, name));
   console.log(printable(`Forgot ${room.id} ${room.room ?? ''}`.trim()));

@@ -18,7 +18,7 @@ const problemsMax = 20;
 const changes = [
   { effect: 'added', verb: 'add', counted: 'added' },
   { effect: 'replaced', verb: 'replace', counted: 'replaced' },
-  { effect: 'sibling', verb: 'add a sibling to', counted: 'with a further sibling' },
+  { effect: 'sibling', verb: 'add a sibling to', counted: 'with an extra sibling' },
   { effect: 'deleted', verb: 'delete', counted: 'deleted' },
 ] as const;
 
@@ -120,14 +120,14 @@ export class ImportReport {
       .map((change) => `${formatted(this.#effects[change.effect])} ${change.counted}`);
     const changed = `${this.#wanted.dryRun ? 'Would import' : 'Imported'} ${counted(this.#taken - same - newer, 'key')}`;
     const parts = [kinds.length > 0 ? `${changed} (${kinds.join(', ')})` : changed];
-    if (same > 0) parts.push(`${formatted(same)} there already`);
+    if (same > 0) parts.push(`${formatted(same)} already there`);
     if (newer > 0) parts.push(`${formatted(newer)} newer in the room`);
     return `${parts.join('; ')}.`;
   }
 
   #nothingFound(): string {
     const { prefix } = this.#wanted;
-    const why = prefix === '' ? 'the file has no keys' : `no key of the file begins with ${JSON.stringify(prefix)}`;
+    const why = prefix === '' ? 'the file has no keys' : `no key in the file begins with ${JSON.stringify(prefix)}`;
     return printable(`Imported 0 keys: ${why}.`);
   }
 }

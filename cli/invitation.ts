@@ -63,13 +63,13 @@ function recordIn(folder: KeeperFolder, name: string): RoomRecord {
 }
 
 function printRecoveryLink(record: RoomRecord, page: string | undefined): void {
-  if (record.secret === undefined) throw new Error('this room has no secret: everybody who knows its name can open it');
+  if (record.secret === undefined) throw new Error('this room has no secret: anyone who knows its name can open it');
   // An application that passes the secret to `openStore` itself may use a name that no link can have.
   console.log(isClosed(record.room) ? formatInvitation(record, page) : record.secret);
   const effect = isSealed(record.secret)
     ? 'makes any old invitation work again, also on a lost phone'
     : 'is the current invitation';
-  console.error(`This ${effect}. Give it only to a member whom you know.`);
+  console.error(`This ${effect}. Give it only to a member you know.`);
 }
 
 function renewed(old: string, recovery: string, page = /https?:[^\s#]+/.exec(old)?.[0]): string {
@@ -83,7 +83,7 @@ function renewed(old: string, recovery: string, page = /https?:[^\s#]+/.exec(old
     );
   if (isSealed(secret) && secret !== earlier)
     console.error(
-      'This reads what the old invitation could. If that was revoked, the page says how many later values it cannot read, and keeps them. Revoke once more, so that new values get a new key.',
+      'This invitation reads the same values as the old one. If the old one was revoked, the page says how many later values it cannot read, and keeps them. Revoke once more, so that new values get a new key.',
     );
   return isSecret(old) ? secret : formatInvitation({ ...readInvitation(old), secret }, page);
 }

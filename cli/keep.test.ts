@@ -50,7 +50,7 @@ test('the status says whether each kept node runs, and what it holds', async () 
     alarms: ['Oh.'],
   };
   writeStatus(join(folder, 'a.sqlite'), kitchen);
-  expect(await ask()).toBe('kitchen runs (process 7): 2 keys\n  Oh.');
+  expect(await ask()).toBe('kitchen is running (process 7): 2 keys\n  Oh.');
   expect(process.exitCode).toBeUndefined();
   writeStatus(join(folder, 'b.sqlite'), { ...kitchen, room: 'killed', at: 0, alarms: [] });
   await writeFile(join(folder, 'c.sqlite.json'), '');
@@ -83,7 +83,7 @@ test('the status is written in place if the disk takes no new file', async () =>
   writeStatus(file, { ...running(), at: 0, alarms: ['long '.repeat(1000)] });
   vi.mocked(writeFileSync).mockImplementationOnce(refuse);
   writeStatus(file, running());
-  expect(await printedStatus()).toMatch(/^kitchen runs .*\n {2}The disk of this node is full/);
+  expect(await printedStatus()).toMatch(/^kitchen is running .*\n {2}The disk of this node is full/);
 });
 
 test('a node that can only touch its status still runs', async () => {
@@ -91,12 +91,12 @@ test('a node that can only touch its status still runs', async () => {
   writeStatus(file, { ...running(), at: 0 });
   vi.mocked(writeFileSync).mockImplementationOnce(refuse).mockImplementationOnce(refuse);
   writeStatus(file, running());
-  expect(await printedStatus()).toMatch(/^kitchen runs .*\n.*cannot write its status/);
+  expect(await printedStatus()).toMatch(/^kitchen is running .*\n.*cannot write its status/);
   vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 20_000);
   expect(await printedStatus()).toContain('has not run since');
 });
 
 test('the status escapes what could steer a terminal', async () => {
   writeStatus(join(folder, 'a.sqlite'), { ...running(), room: 'a\u001b[2J\nb', alarms: ['Key "\u009b\u202e"'] });
-  expect(await printedStatus()).toMatch(/^a\\u001b\[2J\\u000ab runs .*\n {2}Key "\\u009b\\u202e"$/);
+  expect(await printedStatus()).toMatch(/^a\\u001b\[2J\\u000ab is running .*\n {2}Key "\\u009b\\u202e"$/);
 });

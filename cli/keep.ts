@@ -89,7 +89,7 @@ async function givenLinks(positionals: readonly string[]): Promise<string[]> {
   const stray = positionals.find((argument) => !hasRoom(argument));
   // If no argument names a room, the error for a damaged link says more.
   if (stray !== undefined && positionals.some(hasRoom))
-    throw unusedArgument(stray, 'it is no whole link, and a folder needs --data before it');
+    throw unusedArgument(stray, 'it is not a complete link. Put --data before a folder');
   if (positionals.length > 0) return positionals.flatMap(linksIn);
   const text = process.env.TABRING_LINK || (await standardInput());
   if (text.trim() === '')

@@ -19,15 +19,15 @@ const logMs = 60_000;
 
 const linkAlarms = {
   followed:
-    'The link of this room has been replaced, and this node has followed. The old link still starts it with this folder; everything else needs the new one.',
+    'The link of this room has been replaced, and this node now uses the new one. The old link still starts the node with this folder; everything else needs the new one.',
   unsaved:
     'The link of this room has been replaced, and this node could not save the new one: give it the new link when you start it again.',
   doubtful:
-    'No other member has come with this link. If tabs are open, the link may have been replaced while this node was away: start it with the new link, and it keeps its data.',
+    'No other member has connected with this link. If tabs are open, the link may have been replaced while this node was away: start it with the new link, and it keeps its data.',
 };
 
 const wholeLink =
-  'This link can read the sealed room. The node does not use or store that part: keep it off this machine with "tabring keeper-link".';
+  'This link can read the sealed room. The node does not use or store the part that decrypts. To keep that part off this machine, use the link from "tabring keeper-link".';
 
 export type KeptRoomOptions = KeepOptions & { readonly signal: AbortSignal };
 
@@ -67,7 +67,7 @@ export class KeptRoom {
     let hasOpened = false;
     while (!signal.aborted) {
       try {
-        const onWaiting = (what: string): void => this.#report({ state: 'opening', holds: `waits for the ${what}` });
+        const onWaiting = (what: string): void => this.#report({ state: 'opening', holds: `waiting for the ${what}` });
         await using node = await keepRoom(this.#link, { ...this.#options, onWaiting });
         hasOpened = true;
         await this.#watch(node);
@@ -114,14 +114,14 @@ export class KeptRoom {
   }
 
   async #takeOver(node: KeptNode, predecessor: Predecessor): Promise<void> {
-    this.#log(`takes over the data of ${predecessor.file}, which has an earlier link of this room`);
+    this.#log(`is taking over the data of ${predecessor.file}, which has an earlier link of this room`);
     try {
       removeStatus(predecessor.file);
       if (await node.takeOver(predecessor))
         this.#log(`has taken over the data of ${predecessor.file}, and deleted that file`);
       else this.#log(`has set ${predecessor.file} aside instead`);
     } catch (error) {
-      this.#log(`takes over the data of ${predecessor.file} at its next start: ${messageOf(error)}`);
+      this.#log(`will take over the data of ${predecessor.file} at its next start: ${messageOf(error)}`);
     }
   }
 

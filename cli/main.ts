@@ -63,7 +63,7 @@ async function main([name = '--help', ...args]: readonly string[]): Promise<void
     return console.log(first === undefined ? help : (await load(first)).help);
   }
   if (['--version', '-v'].includes(name)) {
-    if (first !== undefined) throw unusedArgument(first, `${name} takes none`);
+    if (first !== undefined) throw unusedArgument(first, `${name} takes no arguments`);
     return console.log(manifest.version);
   }
   const command = await load(name);

@@ -27,7 +27,7 @@ export async function run(args: readonly string[]): Promise<void> {
     const moved = await moveLabels(labels, from, to, (at, all) =>
       show(`Room ${formatted(at + 1)} of ${formatted(all)}`),
     );
-    console.log(`Moved ${counted(moved, 'room')}. Let the proxy choose the keepers by these labels:`);
+    console.log(`Moved ${counted(moved, 'room')}. Configure the proxy to route these labels to each keeper:`);
   } catch (error) {
     const [failure, unfinished] = [fileError(error, 'write', to.path), unfinishedMove(from)];
     // The system's errors do not say how to go on.
@@ -44,7 +44,8 @@ function moveArguments(args: readonly string[]): { labels: Labels; from: KeeperF
   const labels = Labels.parse(text);
   if (labels === undefined || labels.isEmpty)
     throw new UsageError('name the labels to move, from 000 to fff: one such as 3f9, or a range such as 800-fff');
-  if (second !== undefined) throw unusedArgument(second, 'join labels by commas, and name folders by --data and --to');
+  if (second !== undefined)
+    throw unusedArgument(second, 'separate labels with commas, and name folders with --data and --to');
   if (!values.to?.trim()) throw new UsageError("name the other keeper's folder with --to");
   const [from, to] = [new KeeperFolder(dataFolder(values.data)), new KeeperFolder(values.to)];
   if (!from.exists) throw new Error(`no server has kept rooms in ${from.path}: name the right folder with --data`);

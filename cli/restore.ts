@@ -31,7 +31,8 @@ const tombstonesAtOnce = 1000;
 
 export async function run(args: readonly string[]): Promise<void> {
   const { keeper, backup, room } = backupArguments(args);
-  if (!backup.exists) throw new Error(`${backup.path} has no backup: name the folder that "tabring backup" was given`);
+  if (!backup.exists)
+    throw new Error(`${backup.path} has no backup: name the folder that you passed to "tabring backup"`);
   const restored = new Set<string>();
   const report = (ids: readonly string[]): void => {
     for (const id of ids) {
@@ -51,13 +52,13 @@ export async function run(args: readonly string[]): Promise<void> {
   for (const id of new Set(deleted.map((copy) => copy.id)))
     console.log(
       printable(
-        `${id} was once deleted from its account. If it is to stay deleted, run "tabring forget ${id} --data ${keeper.path}"`,
+        `${id} was once deleted from its account. To keep it deleted, run "tabring forget ${id} --data ${keeper.path}"`,
       ),
     );
   console.log(printable(`Restored ${counted(restored.size, 'room')} in ${keeper.path}`));
   if ([...restored].some((id) => before.has(id)))
     console.log(
-      `Later changes stay, also deletes. If a room has any that should be undone, a member chooses "Go back to an earlier day" in the room's menu within ${backupDays} days.`,
+      `Later changes are kept, including deletes. To undo any of them, a member can choose "Go back to an earlier day" in the room's menu within ${backupDays} days.`,
     );
 }
 
@@ -122,7 +123,7 @@ async function restoreAll(restoring: Restoring, copies: readonly Copy[]): Promis
     discard(each);
     reportFailure(
       `${each.id} is not restored, and stays as it was`,
-      "the merge has failed. A running server's log says why",
+      'the merge failed. If the server is running, its log says why',
     );
   }
   return submitted.filter((each) => !failed.includes(each)).map(({ id }) => id);

@@ -113,7 +113,9 @@ async function keeperIfAsked(
   if (days?.trim() === '') throw new UsageError('--keep-days needs a number of days, such as 14');
   if (folder.trim() === '') throw new UsageError('--keep needs the name of a folder');
   if (page !== undefined && isWithin(folder, page))
-    throw new UsageError('--keep names a folder within the page, which would publish the secrets: choose another');
+    throw new UsageError(
+      "--keep names a folder inside the page's folder, which would publish the secrets: choose another",
+    );
   keepHeapSmall();
   return openKeeper(folder, { ...process.env, ...(days && { TABRING_KEEPER_DAYS: days }) });
 }

@@ -25,7 +25,7 @@ a node is not running, a room cannot be opened, or the keeper's disk is full.
   --json          print one line of JSON per room`;
 
 const noReport =
-  "its folder is locked but has no recent report, so this list may be outdated. Unless another tabring command is using the folder, the server cannot write or hangs: see the server's log";
+  "its folder is locked but has no recent report, so this list may be outdated. Unless another tabring command is using the folder, the server is stuck or cannot write: see the server's log";
 
 export async function run(args: readonly string[]): Promise<void> {
   const { values } = readArguments({
@@ -47,7 +47,7 @@ function printKeeper(folder: KeeperFolder, asJson: boolean, owner: string | unde
   const rooms = all.filter((room) => owner === undefined || room.owner === owner);
   const isSilent = pid === undefined && folder.isLocked();
   const runs = pid !== undefined || isSilent;
-  const state = runs ? 'runs' : 'does not run';
+  const state = runs ? 'is running' : 'is not running';
   if (!asJson) print([`The keeper ${state}${pid === undefined ? '' : ` (process ${pid})`}: ${totalOf(rooms)}`]);
   const labels = new Share(folder).labels();
   if (!asJson && !labels.isAll) print([`Its labels: ${labels.text}`]);
@@ -57,18 +57,18 @@ function printKeeper(folder: KeeperFolder, asJson: boolean, owner: string | unde
   printRooms(rooms, faults, runs, asJson);
   if (!asJson && !runs && rooms.length > 0 && folder.report?.hasEnded === false)
     print([
-      "It did not stop cleanly, so a room's key count can lack its last hour of writes until the room opens again",
+      "It did not stop cleanly, so a room's key count may miss the last hour of writes until the room opens again",
     ]);
   const asideKb = Math.ceil(asideBytes(folder) / 1000);
   if (!asJson && asideKb > 0)
     print([
-      `Replaced and damaged files take ${formatted(asideKb)} kB in ${join(folder.path, 'aside')}: delete them if no room lacks data`,
+      `Replaced and damaged files take ${formatted(asideKb)} kB in ${join(folder.path, 'aside')}: delete them if no room is missing data`,
     ]);
 }
 
 async function printWorker(worker: WorkerClient, asJson: boolean, owner: string | undefined): Promise<void> {
   const rooms = await worker.rooms(owner);
-  if (!asJson) print([`The keeper runs (${worker.path}): ${totalOf(rooms)}`]);
+  if (!asJson) print([`The keeper is running (${worker.path}): ${totalOf(rooms)}`]);
   printRooms(rooms, await worker.calls.problems(), true, asJson);
 }
 
@@ -87,7 +87,7 @@ function printRooms(rooms: readonly ListedRoom[], faults: readonly string[], run
 function printNodes(found: readonly FoundStatus[], asJson: boolean): void {
   for (const status of found) {
     const { room, runs, pid, at, holds, alarms } = status;
-    const state = runs ? `runs (process ${pid})` : `has not run since ${new Date(at).toISOString()}`;
+    const state = runs ? `is running (process ${pid})` : `has not run since ${new Date(at).toISOString()}`;
     print(asJson ? [JSON.stringify(status)] : [`${room} ${state}: ${holds}`, ...alarms]);
   }
   if (found.some(({ runs }) => !runs)) process.exitCode = 1;

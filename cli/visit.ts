@@ -23,7 +23,7 @@ export const visitOptions = {
 const slowMs = 5000;
 const waits: Readonly<Record<WaitsFor, string>> = {
   storage: 'this machine',
-  introducer: 'the signaling server: check that it runs, and that the link is right',
+  introducer: 'the signaling server: check that it is running, and that the link is right',
   ring: 'the other nodes of the room',
 };
 
@@ -33,7 +33,7 @@ const looksLikeLink = (argument: string): boolean => /:\/\/|(#|%(25)*23)(\s|%20)
 /** The link is the argument that looks like one, else that of TABRING_LINK, else the first argument. */
 export function linkAndFiles(positionals: readonly string[]): { link: string | undefined; files: string[] } {
   const [named, further] = positionals.filter(looksLikeLink);
-  if (further !== undefined) throw unusedArgument(further, 'this command visits one room');
+  if (further !== undefined) throw unusedArgument(further, 'this command takes only one link');
   const link = named ?? (process.env.TABRING_LINK || positionals[0]);
   return { link, files: positionals.filter((each) => each !== link) };
 }

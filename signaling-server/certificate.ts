@@ -27,7 +27,7 @@ export async function certificateIfAsked(
   const { TABRING_CERT: cert, TABRING_KEY: key, XDG_CACHE_HOME: cache } = environment;
   if (cert) return ownCertificate(cert, key || cert);
   if (key)
-    throw new RangeError('TABRING_KEY is set, but TABRING_CERT is not set: set it to the file of the certificate');
+    throw new RangeError('TABRING_KEY is set, but TABRING_CERT is not set: set it to the path of the certificate');
   if (!args.includes('--https')) return undefined;
   const folder = join(cache || join(homedir(), '.cache'), 'tabring');
   const pem = await selfSignedCertificate(folder);

@@ -60,7 +60,7 @@ it('finds a port beyond those that Windows has reserved, and names the reason', 
   expect(server.port).toBeGreaterThanOrEqual(10_000);
   expect(said).toContain('The system has reserved port 7420');
   await expect(start({ PORT: '7420' })).rejects.toThrow('the system has reserved port 7420');
-  await expect(start({ PORT: '80' })).rejects.toThrow('choose one from 1024 on');
+  await expect(start({ PORT: '80' })).rejects.toThrow('choose 1024 or higher');
 });
 
 it('refuses a port that is taken, and says what to do', async () => {

@@ -59,14 +59,14 @@ async function listen(asked: string | undefined, options: ServerOptions): Promis
   if (asked) {
     const port = Number(asked);
     if (!/^\d+$/.test(asked) || port > 65_535)
-      throw new RangeError(`the port (PORT or --port) must be a number from 0 to 65535, and is "${asked}"`);
+      throw new RangeError(`the port (PORT or --port) must be a number from 0 to 65535, not "${asked}"`);
     const server = await tryPort({ ...options, port });
     if (server === 'taken')
-      throw new Error(`port ${port} is taken: stop what runs there, or choose another with --port`);
+      throw new Error(`port ${port} is taken: stop the program that uses it, or choose another with --port`);
     if (server !== 'reserved') return { server };
     throw new Error(
       port < 1024
-        ? `you may not use port ${port}: choose one from 1024 on with --port`
+        ? `you do not have permission to use port ${port}: choose 1024 or higher with --port`
         : `the system has reserved port ${port}, as Windows does for Hyper-V: choose another with --port`,
     );
   }

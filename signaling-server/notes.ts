@@ -28,7 +28,7 @@ export const certificateNote =
 /** Undefined if the process can open files for `wanted` tabs. */
 export const filesNote = (tabs: number, wanted: number): string | undefined =>
   tabs < wanted
-    ? `The system lets this process open files for ${tabs} tabs at a time, not ${wanted}: raise its limit (ulimit -n) for more.`
+    ? `The open file limit allows only ${tabs} tabs at a time, not ${wanted}: to allow more, raise it with ulimit -n.`
     : undefined;
 
 /** `isForgotten`: the server is behind a proxy, and no setting says how its tabs learn their public addresses. */
@@ -37,7 +37,7 @@ export function stunNote(stun: StunStatus, isForgotten: boolean): string | undef
     return `It answers STUN on UDP port ${stun.port}. Open that port in the firewall, so that tabs on different networks can connect.`;
   if (stun.state === 'off')
     return isForgotten
-      ? 'Without STUN, tabs in different networks meet only through a keeper. Set TABRING_STUN_PORT=3478, and open that UDP port in the firewall.'
+      ? 'Without STUN, tabs on different networks connect only through a keeper. Set TABRING_STUN_PORT=3478, and open that UDP port in the firewall.'
       : undefined;
   const { code }: { code?: unknown } = Object(stun.error);
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN')

@@ -33,16 +33,16 @@ export async function* checkBuild(base: URL, html: string, dialed: URL | undefin
     const found = await download(url);
     const mayDiffer = found && (mayBeRecoded(file, found.response) || mayBeEdited(file, found.response));
     if (!found || !(mayDiffer || (await isContentOf(file, found.content)))) {
-      const fault = found ? 'is not the file of the build' : 'is not served';
+      const fault = found ? 'differs from the built file' : 'is not served';
       const fix =
-        'upload the whole build, and empty the cache of your CDN. If a later step changes the file, name it in the option "editable" of precache';
+        'upload the whole build, and purge your CDN\'s cache. If a later step changes the file, name it in the option "editable" of precache';
       yield { verdict: 'FAIL', subject: 'build', text: `${url.href} ${fault}, so devices do not install it: ${fix}` };
       return;
     }
     const code = found.text.replace(/<!--.*?-->/gs, '');
     for (const [server] of code.matchAll(/(?<=["'`])wss?:\/\/\w[\w.:/-]*/g)) servers.add(server);
   }
-  yield { verdict: 'ok', subject: 'build', text: `all ${files.length} files are those that offline.js names` };
+  yield { verdict: 'ok', subject: 'build', text: `all ${files.length} files match offline.js` };
   for (const server of servers) {
     if (dialed === undefined || dialed.href.startsWith(server)) continue;
     const text = `the page's code names ${server}: if it passes that to openStore, check again with --signaling ${server}`;

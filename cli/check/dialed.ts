@@ -32,6 +32,6 @@ export async function checkOtherPaths(page: URL, dialed: URL, isReached: boolean
   const fix = `put <meta name="${signalingMeta}" content="${found.pathname}"> in the page`;
   const text = isReached
     ? `${found.href} answers too, and commands use it. If that is another server, ${fix}`
-    : `the server is at ${found.href}, but the page dials ${dialed.href}: ${fix}. If its code names the server, pass --signaling URL`;
+    : `the server is at ${found.href}, but the page connects to ${dialed.href}: ${fix}. If its code names the server, pass --signaling URL`;
   return [{ verdict: isReached ? 'note' : 'FAIL', subject: 'WebSocket', text }];
 }

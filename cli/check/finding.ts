@@ -30,7 +30,7 @@ export function explainConnectionError(error: unknown): string {
   if (/ECONNREFUSED/.test(said))
     return 'refuses the connection: start the server. For other machines it needs --host 0.0.0.0, or a proxy';
   if (/CERT|UNABLE_TO_VERIFY/.test(said))
-    return `has a certificate that is not trusted (${message}): get one from an authority, or name your own authority in NODE_EXTRA_CA_CERTS`;
+    return `has a certificate that is not trusted (${message}): get one from a certificate authority, or add your own authority with NODE_EXTRA_CA_CERTS`;
   if (/EPROTO|ERR_SSL/.test(said))
     return 'does not speak TLS: give the server a certificate, or check its address without TLS';
   return `cannot be reached (${message || code}): check the address and the server's log`;

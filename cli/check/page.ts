@@ -24,7 +24,7 @@ export async function checkPage(address: URL): Promise<{ finding: Finding; page:
   if (page.protocol === 'http:' && !isLoopback(page.hostname))
     return found(
       'note',
-      'comes by plain http, which others in the network can read and change: serve it by https',
+      'is served over plain http, so others on the network can read and change it: serve it over https',
       page,
     );
   return found('ok', 'is served', page);
@@ -36,6 +36,6 @@ function fixFor(status: number): string {
   if (status === 404)
     return 'serve the page with "tabring serve --static DIR", or check the address of your page with --signaling URL';
   if (status >= 502 && status <= 504)
-    return 'the proxy does not reach the server. Start it, and compare the ports of both';
+    return 'the proxy cannot reach the server. Start the server, and check that the proxy uses its port';
   return 'see the log of the server or its proxy';
 }

@@ -80,7 +80,7 @@ async function pack(root: string): Promise<NonNullable<Dependency['packed']>> {
     const options = { cwd: copy, shell: process.platform === 'win32' };
     await promisify(execFile)('npm', ['pack', '--silent', '--offline', '--pack-destination=.'], options);
     const name = (await readdir(copy)).find((file) => file.endsWith('.tgz'));
-    if (name === undefined) throw new Error('npm has made no file');
+    if (name === undefined) throw new Error('npm created no file');
     return { name, content: await readFile(join(copy, name)) };
   } catch (cause) {
     throw new Error(`npm cannot pack ${root} for the new project: install Tabring with npm, and run that copy`, {

@@ -135,9 +135,9 @@ test.for<[what: string, files: Record<string, unknown>, links: Record<string, st
   ['a link to a folder', { 'app/a': '', 'other/a': '' }, { 'app/src': '../other' }, /has src\./],
   ['a link to nothing', { 'app/a': '' }, { 'app/index.html': '../none' }, /has index\.html\./],
   ['a linked package.json', { 'app/a': '', 'a.json': {} }, { 'app/package.json': '../a.json' }, /has package\.json\./],
-  ['other scripts', { 'app/package.json': { scripts: { dev: 'next' } } }, {}, /other scripts under "dev"/],
+  ['other scripts', { 'app/package.json': { scripts: { dev: 'next' } } }, {}, /different scripts named "dev"/],
   ['CommonJS code', { 'app/package.json': { dependencies: { tabring: '1' } }, 'app/a.js': '' }, {}, /"type": "module"/],
-  ['a broken package.json', { 'app/package.json': '{' }, {}, /no valid package\.json/],
+  ['a broken package.json', { 'app/package.json': '{' }, {}, /not a valid package\.json/],
   ['a file in place of the project', { app: 'mine' }, {}, /is not a folder/],
   ['a link to nothing in place of the project', {}, { app: 'none' }, /is not a folder/],
 ])('nothing is written if there is %s', async ([, files, links, message]) => {

@@ -39,7 +39,7 @@ export async function run(args: readonly string[]): Promise<void> {
   const template = await chooseTemplate(values.template);
   const manager = packageManagerFor(folder);
   const notes = await createProject(root, template, folder, manager, { isForCloudflare: values.cloudflare });
-  const made = `Made an application from the template "${template}" in ${resolve(folder)}`;
+  const made = `Created an application from the template "${template}" in ${resolve(folder)}`;
   const deploying = values.cloudflare ? ['', 'To publish it on Cloudflare:', `  ${manager} run deploy`] : [];
   console.log([made, ...notes, '', ...nextSteps(folder, manager), ...deploying].map(printable).join('\n'));
 }

@@ -26,7 +26,7 @@ export async function readManifest(file: string): Promise<Manifest | undefined> 
     if (Object(error).code === 'ENOENT') return undefined;
     if (!(error instanceof SyntaxError)) throw error;
   }
-  throw new Error(`${file} is no valid package.json: mend it, or name a new folder`);
+  throw new Error(`${file} is not a valid package.json: fix it, or name a new folder`);
 }
 
 export const versionIn = (manifest: Manifest | undefined, name: string): string | undefined =>
@@ -51,7 +51,8 @@ export function mergeManifests(own: Manifest, template: Manifest, hasCode: boole
   const taken = Object.entries(template.scripts ?? {}).flatMap(([name, script]) =>
     [undefined, noTest, script].includes(own.scripts?.[name]) ? [] : [`"${name}"`],
   );
-  if (taken.length > 0) throw new Error(`package.json has other scripts under ${taken.join(', ')}.\n${advice}`);
+  if (taken.length > 0)
+    throw new Error(`package.json already has different scripts named ${taken.join(', ')}.\n${advice}`);
   if (own.type !== 'module' && hasCode)
     throw new Error(`the template needs "type": "module", which could break the code in this folder.\n${advice}`);
 

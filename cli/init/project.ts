@@ -35,7 +35,7 @@ export async function createProject(
   if (packed !== undefined) {
     await refuseObstacles(folder, [packed.name]);
     files.set(packed.name, packed.content);
-    notes.push(`It depends on ${packed.name} in its folder, a copy of the Tabring that has made it.`);
+    notes.push(`It depends on ${packed.name} in its folder, a copy of the Tabring version that created it.`);
   }
 
   const manifest: Manifest = JSON.parse(String(files.get('package.json')));
@@ -70,6 +70,6 @@ async function refuseObstacles(folder: string, paths: Iterable<string>): Promise
   if (obstacles.length === 0) return;
   throw new Error(
     `${folder} already has ${obstacles.join(', ')}.\n` +
-      'Nothing was written. Move what is in the way, or name a new folder, as in "tabring init my-app".',
+      'Nothing was written. Move those files, or name a new folder, as in "tabring init my-app".',
   );
 }

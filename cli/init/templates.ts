@@ -34,7 +34,7 @@ export async function askForTemplate(input: NodeJS.ReadableStream, print: (text:
       const answer = line.trim().toLowerCase() || defaultTemplate;
       const name = names.includes(answer) ? answer : names[Number(answer) - 1];
       if (name !== undefined) return name;
-      print(`Type a name of the list, or its number.\n${question}`);
+      print(`Type a name from the list, or its number.\n${question}`);
     }
   } finally {
     lines.close();

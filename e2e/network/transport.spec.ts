@@ -98,7 +98,7 @@ test('[SIG-3] a page of an origin that the server does not know hears that it is
   await page.goto(`${elsewhere.url}/?signaling=${server.url.replace('http', 'ws')}/`);
   await start(page, a);
   const refusal = await page.evaluate(() => harness.introduced().then(String, String));
-  expect(refusal).toContain(`does not know pages from ${elsewhere.url}`);
+  expect(refusal).toContain(`does not allow pages from ${elsewhere.url}`);
   await page.close();
   await elsewhere.close();
 });
@@ -176,7 +176,7 @@ test('[SIG-4] a second page of the same node takes no link of the first, and joi
   const [first, second] = await pairOfPages(browser);
   const copy = await openPage(browser);
   await start(copy, b);
-  await expect.poll(() => copy.evaluate(() => harness.trouble())).toContain('this same node');
+  await expect.poll(() => copy.evaluate(() => harness.trouble())).toContain('already has a connection from this node');
   expect(await eventsOf(first)).toEqual([`up ${b}`]);
   expect(await second.evaluate(() => [harness.open(), harness.signaling()])).toEqual([1, 'open']);
   await second.close();

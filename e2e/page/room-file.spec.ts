@@ -66,7 +66,7 @@ test('the page shows what a backup would restore, and restores the keys of a pre
   const [end, effects] = [page.getByTestId('room-file-end'), page.getByTestId('restore-effects')];
 
   await choose('Read a file', Buffer.from('key,value\na,1\n'));
-  await expect(end).toContainText('This is no export of a room');
+  await expect(end).toContainText('This is not a room export');
   await choose('Read a file', backup);
   await expect(end).toContainText('Changed 0 keys. Newer in the room: 3 keys.');
 

@@ -153,7 +153,7 @@ test('a paused tab says so in one place, and does not invite the user to go on',
   await expect(page.getByTestId('moment')).toContainText('You can keep shopping');
   await page.evaluate(() => tabring.faults.pause(60_000));
   await expect(health(page)).toHaveText('This tab is paused');
-  await expect(page.getByText('Another tab has paused this one')).toHaveCount(1);
+  await expect(page.getByText('Another tab has briefly paused this one')).toHaveCount(1);
   await expect(page.getByText('You can keep shopping')).toHaveCount(0);
 });
 

@@ -153,7 +153,7 @@ test.describe('without a keeper', () => {
     const message = ring.adopt(page).catch(String);
     await page.waitForFunction('polls > 40');
     await page.close();
-    expect(await message).toContain('openStore has failed with Error: no secret');
+    expect(await message).toContain('openStore failed with Error: no secret');
   });
 
   test('a cached app that goes offline while it is closed reaches no server', async ({ ring, url }) => {

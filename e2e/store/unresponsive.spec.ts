@@ -67,7 +67,7 @@ test('[SIG-3] a full room says so, and lets the tab in as soon as there is a pla
     const [first] = await cluster.open(2);
     const third = await (await cluster.newContext()).newPage();
     await third.goto(cluster.shop);
-    await expect(third.getByText(/has no place: the room is full/)).toBeVisible();
+    await expect(third.getByText(/cannot admit this tab: the room is full/)).toBeVisible();
     expect(await third.evaluate(() => 'tabring' in globalThis)).toBe(false);
     await cluster.closeTab(first);
     await cluster.adopt(third);
@@ -129,7 +129,7 @@ test('[SIG-3] a server that does not know the page’s origin is not reported as
   try {
     const page = await (await cluster.newContext()).newPage();
     await page.goto(cluster.shop);
-    await expect(page.getByText(/takes no socket of this page.*TABRING_ORIGINS/)).toBeVisible();
+    await expect(page.getByText(/refuses this page's WebSocket.*TABRING_ORIGINS/)).toBeVisible();
   } finally {
     await cluster.close();
     await proxy.close();
@@ -155,7 +155,7 @@ test('a database that never answers is named as the cause, and is tried again', 
   const page = await context.newPage();
   await page.goto(cluster.shop);
   await expect(page.getByRole('heading', { name: 'Waiting for this browser’s storage' })).toBeVisible();
-  await expect(page.getByText(/the database does not open/)).toBeVisible({ timeout: 2 * diskTimeoutMs });
+  await expect(page.getByText(/the database did not open/)).toBeVisible({ timeout: 2 * diskTimeoutMs });
   await page.evaluate(() => Reflect.get(globalThis, 'answers')());
   await cluster.adopt(page);
 });

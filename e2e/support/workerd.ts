@@ -351,7 +351,7 @@ export class Workerd {
   async close(): Promise<void> {
     await this.kill();
     await rm(this.#folder, { recursive: true, force: true });
-    if (/uncaught|SQLite has failed(?!.*free tier)/i.test(this.#log))
+    if (/uncaught|SQLite (has )?failed(?!.*free tier)/i.test(this.#log))
       throw new Error(`the Worker has failed: ${this.#log}`);
   }
 

@@ -101,7 +101,7 @@ app.post('/api/renew', async ({ user, body }, response) => {
 app.post('/api/restore-invitation', ({ user, body: { secret, successor, guests = [] } = {} }, response) => {
   if (Array.isArray(guests) && restoreInvitation(user, { secret, successor: String(successor), guests }))
     response.end();
-  else response.status(409).send('This invitation does not continue your list. Reload the page.');
+  else response.status(409).send('This invitation does not belong to your list. Reload the page.');
 });
 
 app.post('/api/logout', ({ user, headers }, response) => {

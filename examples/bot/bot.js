@@ -3,7 +3,7 @@ import { roll } from './dice.js';
 
 const [invitation] = process.argv.slice(2);
 if (invitation === undefined) {
-  console.error('Name the room by the address of its page, in quotes: npm run bot -- "LINK"');
+  console.error('Pass the URL of the room’s page, in quotes: npm run bot -- "LINK"');
   process.exit(1);
 }
 
@@ -22,4 +22,4 @@ rolls.subscribe(({ items }) => {
 
 // The bot's data is in memory. close() hands it to the open tabs. With force, the process also ends if there are none.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => store.close({ force: true }));
-console.log('The bot is in the room. Ctrl+C ends it.');
+console.log('The bot is in the room. Press Ctrl+C to stop it.');

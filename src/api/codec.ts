@@ -8,7 +8,7 @@ import { ValueTooLargeError } from './errors.ts';
 export const raw: Codec<Uint8Array> = {
   encode(value) {
     const bytes = bytesOf(value);
-    if (bytes === undefined) throw new TypeError('without a codec a value is a Uint8Array');
+    if (bytes === undefined) throw new TypeError('without a codec, a value must be a Uint8Array');
     return bytes;
   },
   decode: (bytes) => bytes,
@@ -111,8 +111,8 @@ function unsayable(value: unknown): string | undefined {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return undefined;
   if (typeof value === 'number') return Number.isFinite(value) ? undefined : String(value);
   if (typeof value !== 'object') return value === undefined ? 'undefined' : `a ${typeof value}`;
-  if (hasSymbols(value)) return 'a property named by a symbol';
-  if (Array.isArray(value) && Object.keys(value).length > value.length) return 'an array with more than items';
+  if (hasSymbols(value)) return 'a property with a symbol as its key';
+  if (Array.isArray(value) && Object.keys(value).length > value.length) return 'an array with extra properties';
   if (isPlain(value)) return undefined;
   // An object that inherits from nothing has no class, whatever its type says.
   const { constructor: ofClass }: { constructor?: { name?: unknown } } = value;

@@ -182,9 +182,7 @@ export class UnsyncedError extends TabringError {
   readonly unsynced: number;
   constructor(unsynced: number, message?: string) {
     const changes = unsynced === 1 ? '1 change is' : `${unsynced} changes are`;
-    super(
-      message ?? `${changes} only on this device, and would be lost: let the room sync first, or erase it all the same`,
-    );
+    super(message ?? `${changes} only on this device, and would be lost: let the room sync first, or erase it anyway`);
     this.unsynced = unsynced;
   }
 }

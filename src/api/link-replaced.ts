@@ -3,7 +3,7 @@ import type { TransportPort } from './ports.ts';
 
 /** The message of the alarm `link-replaced`, and of the calls that fail for that reason. */
 export const linkReplaced =
-  'the link of this room was replaced, and this is the old one: ask a member for the new link. Changes that you have made here come along when you open it on this device';
+  'the link of this room was replaced, and this is the old one: ask a member for the new link. Your changes carry over when you open it on this device';
 
 export const isReplaced = (transport: Pick<TransportPort, 'troubles'>): boolean =>
   transport.troubles?.()['link-replaced'] !== undefined;

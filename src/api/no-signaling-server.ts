@@ -1,9 +1,9 @@
 import { SignalingError } from './errors.ts';
 
 const waysOut =
-  'There are three ways out: pass "signaling: false" to openStore, which links the tabs of one browser; serve the page with ' +
+  'You have three options: pass "signaling: false" to openStore, which links the tabs of one browser; serve the page with ' +
   '"npx tabring serve --static DIR", or with the plugin tabring/vite while you develop; or run a signaling server elsewhere, ' +
-  'such as on Cloudflare Workers, and pass its address as "signaling". If the server is at another path of this host, name that in ' +
+  'such as on Cloudflare Workers, and pass its address as "signaling". If the server is at another path of this host, name that path in ' +
   'the page: <meta name="tabring-signaling" content="/PATH/">';
 
 const inScripts = 'Pass the address of the server that the tabs use as "signaling", or as --signaling to a command';

@@ -22,7 +22,7 @@ export function throwUnanswered(): never {
 }
 
 const failed = (why: string): SignalingError =>
-  new SignalingError('refused', `signaling() has failed (${why}): check the network, the login, and that function`);
+  new SignalingError('refused', `signaling() failed (${why}): check the network, the login, and that function`);
 
 /** A host without a scheme, such as `shop.example`, would be taken for a file of the page's folder. */
 const bareHost = /^[\w-]+(\.[\w-]+)+(:\d+)?([/?#]|$)/;

@@ -106,7 +106,7 @@ async function countSecondHand(prefixes: readonly string[]): Promise<number> {
 }
 
 const keeperMayLack =
-  'this device has changes of other devices that the keeper may lack: open the room online for a moment, or erase it all the same';
+  'this device has changes from other devices that the keeper may lack: open the room online for a moment, or erase it anyway';
 
 /** Counts again until the result is 0, or the time is over. */
 async function countWithin(ms: number, countOnce: () => Promise<number>): Promise<number> {
@@ -132,7 +132,7 @@ async function refuseAfterRevocation(prefixes: readonly string[]): Promise<void>
   if (length > 0)
     throw new UnsyncedError(
       length,
-      'this device has data of a revoked invitation that the room may lack: open the room and decide about it, or erase it all the same',
+      'this device has data from a revoked invitation that the room may lack: open the room and add or discard that data, or erase it anyway',
     );
 }
 
@@ -153,7 +153,7 @@ async function answered<T>(answer: Promise<T>): Promise<T> {
       throw new Error(`no answer within ${answerMs / 1000} s`);
     });
   } catch (cause) {
-    const why = `the room was not erased completely, since IndexedDB fails (${cause})`;
+    const why = `the room was not erased completely, because IndexedDB failed (${cause})`;
     throw new StorageError(`${why}: close the other tabs of this page, then try again`, { cause });
   }
 }

@@ -215,7 +215,7 @@ function clockAndRandom({ clock, random = randomSeed }: Partial<Ports>) {
 }
 
 const withoutWebLocks =
-  'This page came by plain http: anybody in this network can read and change it. Serve it by https: Tabring’s own server ' +
+  'This page was loaded over plain http, so anyone on this network can read and change it. Serve it over https. Tabring’s own server ' +
   'does so with "npm start -- --https".';
 
 function claimOf(lost: Promise<void>): NodeClaim {

@@ -331,13 +331,13 @@ test('wrong arguments are refused with their cause, and change nothing', async (
   await expect(call('set', '1', tea, { initial: tea })).rejects.toThrow('pass { base: item }');
   for (const by of ['1', Number.NaN, 1e300])
     await expect(call('increment', '1', 'likes', by)).rejects.toThrow('amount');
-  await expect(call('increment', '1', 'title')).rejects.toThrow('is no number');
+  await expect(call('increment', '1', 'title')).rejects.toThrow('is not a number');
   for (const id of [1, undefined, '\ud800', 'x'.repeat(1024)])
     await expect(call('set', id, tea)).rejects.toThrow(KeyError);
   expect(todos.snapshot()).toMatchObject({ items: new Map([['1', tea]]), status: 'live', pending: 0 });
 
   const opening = (...given: unknown[]) => Reflect.apply(openCollection, undefined, given);
-  await expect(opening(Promise.resolve(a), 'todo/')).rejects.toThrow('is no store');
+  await expect(opening(Promise.resolve(a), 'todo/')).rejects.toThrow('is not a store');
   await expect(opening(a)).rejects.toThrow('prefix must be a string');
   await expect(opening(a, 'todo/', { shema: {} })).rejects.toThrow('did you mean schema');
   await expect(opening(a, 'todo/', { schema: {} })).rejects.toThrow('Standard Schema');

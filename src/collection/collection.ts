@@ -484,7 +484,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     let prepared: ReturnType<typeof prepare>;
     try {
       if (this.#closedBy !== undefined) throw this.#closedBy;
-      if (typeof id !== 'string') throw new KeyError(`an id is a string, not ${describeValue(id)}`);
+      if (typeof id !== 'string') throw new KeyError(`an id must be a string, not ${describeValue(id)}`);
       if (id === minVersionId) throw new KeyError(`the id ${minVersionId} is reserved: choose another`);
       checkKey(this.#prefix + id);
       checkPending(this.#pending.size);

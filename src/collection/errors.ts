@@ -41,7 +41,7 @@ const messages = {
     `${item} is invalid after concurrent edits (${reasons}), so the list shows its latest valid version: patch it with valid values`,
   edit: (item: string, reasons: string) => `${refusal} ${item} is invalid with it (${reasons}); pass other values`,
   repair: (item: string, reasons: string) =>
-    `${refusal} ${item} is invalid with it (${reasons}), and was so before; patch it with valid values first`,
+    `${refusal} ${item} is invalid with it (${reasons}), and was already invalid; patch it with valid values first`,
 };
 
 /**

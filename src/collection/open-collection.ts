@@ -98,7 +98,7 @@ function checkedOptions(options: CollectionOptions<unknown>): CollectionOptions<
   const onError = optionOf(options, 'onError');
   if (schema !== undefined && !isSchema(schema))
     throw new TypeError(
-      `openCollection: schema must be a Standard Schema, as of Zod, Valibot or ArkType, not ${describeValue(schema)}`,
+      `openCollection: schema must be a Standard Schema, such as one from Zod, Valibot or ArkType, not ${describeValue(schema)}`,
     );
   const migrate = optionOf(options, 'migrate');
   for (const [name, given] of Object.entries({ onError, migrate }))

@@ -23,7 +23,7 @@ export function checkOverlaps(prefix: string, open: Iterable<OpenCollection>): v
     const [outer, inner] = [prefix, other.prefix].sort();
     throw new TypeError(
       `openCollection: the prefixes ${quoted(outer)} and ${quoted(inner)} overlap, so the first list would show, and could delete, the items of the second: ` +
-        'choose prefixes of which none begins with another. If the overlap is meant, or items are stored under both, pass { allowOverlap: true }',
+        'choose prefixes so that none begins with another. If the overlap is intended, or items are stored under both, pass { allowOverlap: true }',
     );
   }
 }

@@ -52,6 +52,6 @@ function bytesWhere(has: (chunk: string) => boolean, { id, size }: SizedFile): n
 export function checked(reference: FileReference): FileReference {
   const { id, name, type, size } = Object(reference);
   if (!isId(id) || typeof name !== 'string' || typeof type !== 'string' || typeof size !== 'number')
-    throw new TypeError('this is no reference to a file: pass the result of `await files.put(…)`, with all its fields');
+    throw new TypeError('this is not a file reference: pass the result of `await files.put(…)`, with all its fields');
   return { id, name, type, size };
 }

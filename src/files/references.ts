@@ -75,7 +75,7 @@ export class ReferenceSearch {
       if (this.isComplete && !values.every(isText)) {
         this.isComplete = false;
         console.warn(
-          `No unused file is freed, since the value of ${JSON.stringify(key)} is no text and may hide references. If it hides none, pass its prefix to freeUnusedFiles.`,
+          `No unused files are freed, because the value of ${JSON.stringify(key)} is not text and may hide references. If it hides none, pass its prefix to freeUnusedFiles.`,
         );
       }
     } catch (error) {

@@ -33,7 +33,7 @@ export async function freeUnusedFiles(
   const { afterMs = unusedMs, now = [], signal } = options;
   checkPrefixes('freeUnusedFiles', prefixes);
   if (typeof afterMs !== 'number' || !(afterMs >= 0))
-    throw new TypeError('afterMs must be a number of milliseconds, from 0 on');
+    throw new TypeError('afterMs must be a number of milliseconds, 0 or more');
   if (!Array.isArray(now)) throw new TypeError('now must be an array of files: pass the result of findUnusedFiles');
   const chosen = new Set(now.map((file) => checked(file).id));
   const files = openFiles(store);

@@ -298,7 +298,7 @@ export class KeeperRoom {
   #newRun(): Run {
     const damaged = (): void => {
       run.isDamaged = true;
-      this.#failed('its file is damaged: the keeper heals it when the room opens again');
+      this.#failed('its file is damaged: the keeper repairs it when the room opens again');
       // The node is in the middle of a step.
       setTimeout(() => run.stop.abort());
     };

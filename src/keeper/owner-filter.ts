@@ -6,6 +6,6 @@ export function ownerIn(args: readonly unknown[]): string | undefined {
   if (args.length === 0) return undefined;
   if (typeof owner === 'string') return owner;
   throw new TypeError(
-    `rooms: the owner is ${owner === undefined || owner === null ? owner : 'no string'}: pass it as the hook has returned it. For the rooms of all accounts, call rooms() without an argument`,
+    `rooms: the owner is ${owner === undefined || owner === null ? owner : 'not a string'}: pass it as the hook returned it. For the rooms of all accounts, call rooms() without an argument`,
   );
 }

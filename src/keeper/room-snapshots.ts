@@ -72,7 +72,7 @@ export class RoomSnapshots {
     try {
       return storage.query((sqlite) => answerOf(sqlite, question));
     } catch (error) {
-      this.#failed(`its earlier days cannot be read: ${messageOf(error)}`);
+      this.#failed(`its snapshots cannot be read: ${messageOf(error)}`);
       return { refusal: 'failed' };
     }
   }
@@ -105,7 +105,8 @@ export class RoomSnapshots {
       });
       if (this.#hasSnapshots) this.#freeValues(isChecked);
     } catch (error) {
-      if (days !== undefined || this.#hasSnapshots) this.#failed(`its old days cannot be deleted: ${messageOf(error)}`);
+      if (days !== undefined || this.#hasSnapshots)
+        this.#failed(`its old snapshots cannot be deleted: ${messageOf(error)}`);
     }
   }
 

@@ -30,7 +30,7 @@ export function keeperSettings(environment: Environment): KeeperSettings {
     const text = environment[name]?.trim();
     if (!text) return standard;
     if (/^\d{1,15}$/.test(text) && Number(text) >= least) return Number(text);
-    throw new RangeError(`${name} must be a whole number from ${least} on, and is "${text}"`);
+    throw new RangeError(`${name} must be a whole number of at least ${least}, not "${text}"`);
   };
   return {
     rooms: count('TABRING_KEEPER_ROOMS', 100_000, 0),
@@ -47,16 +47,14 @@ export function keeperSettings(environment: Environment): KeeperSettings {
 function daysOf(days: string | undefined): number | undefined {
   if (!days) return undefined;
   if (/^\d+$/.test(days) && Number(days) <= daysMax) return Number(days);
-  throw new RangeError(
-    `--keep-days or TABRING_KEEPER_DAYS must be a whole number from 0 to ${daysMax}, and is "${days}"`,
-  );
+  throw new RangeError(`--keep-days or TABRING_KEEPER_DAYS must be a whole number from 0 to ${daysMax}, not "${days}"`);
 }
 
 function unusedMsOf(days: string | undefined): number | undefined {
   if (!days) return undefined;
   if (/^\d*\.?\d+$/.test(days) && Number(days) > 0) return Number(days) * dayMs;
   throw new RangeError(
-    `TABRING_KEEPER_UNUSED_DAYS must be a number above 0, and is "${days}": leave it out to keep rooms for ever`,
+    `TABRING_KEEPER_UNUSED_DAYS must be a number above 0, not "${days}": leave it out to keep rooms forever`,
   );
 }
 

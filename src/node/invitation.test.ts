@@ -39,15 +39,15 @@ test.each([
 
 test.each([
   ['', /no link/],
-  ['~calm-cove-x2f7', /is no link/],
-  ['r/kitchen', /is no link/],
+  ['~calm-cove-x2f7', /is not a link/],
+  ['r/kitchen', /is not a link/],
   ['https://a.example/shop/', /ends before its #/],
   ['https://a.example/shop/#/', /names no room/],
   ['https://a.example/shop/#/learn/siblings', /names no room/],
   [`https://a.example/#/r/${'k'.repeat(200)}`, /longer than 128/],
   [link.slice(0, -1), /cut short/],
   [link.slice(0, -45), /cut short/],
-  [link.replace('~', ''), /without one/],
+  [link.replace('~', ''), /does not begin with ~/],
 ])('what is wrong with a link is said, and never its secret: %j', (text, cause) => {
   expect(() => readInvitation(text)).toThrow(cause);
   expect(() => readInvitation(text)).not.toThrow(/AAEC/);

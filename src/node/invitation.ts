@@ -19,7 +19,7 @@ export function readInvitation(text: string | Invitation): Invitation {
   const begins = text.search(/#|%(?:25)*23/i);
   const page = pageIn(begins < 0 ? text : text.slice(0, begins));
   if (page === undefined) throw new InvitationError('no-link');
-  if (begins < 0) throw new TypeError('the link ends before its #: put it in quotes, or copy it again, whole');
+  if (begins < 0) throw new TypeError('the link ends before its #: put it in quotes, or copy the whole link again');
   if (/\?check=\w+$/.test(text))
     throw new InvitationError('cut', 'the link ends before its secret: put it in quotes, or copy the whole invitation');
   const { invited: _, ...found } = readRoomOfLink(text);

@@ -150,7 +150,7 @@ function unanswered(transport: TransportPort, server: URL | SignalingFunction, m
   const certificate = place.startsWith('wss:') ? ', and that Node.js trusts its certificate (NODE_EXTRA_CA_CERTS)' : '';
   return new SignalingError(
     'silent',
-    `the signaling server at ${place} has not answered within ${ms / 1000} s: check the address, and that the server runs${certificate}`,
+    `the signaling server at ${place} has not answered within ${ms / 1000} s: check the address, and that the server is running${certificate}`,
     'down',
   );
 }

@@ -90,7 +90,7 @@ class OpenPresence<T extends object> implements Presence<T> {
   readonly set = (state: T | undefined): void => {
     if (this.#isClosed) throw new ClosedError('this presence or its store was closed: open another one');
     if (state !== undefined && !isState(state))
-      throw new TypeError("a presence state is an object, such as { name: 'Ada' }; undefined takes it back");
+      throw new TypeError("a presence state must be an object, such as { name: 'Ada' }, or undefined to clear it");
     this.#tab.set(this.#participant, state && checkedCopyOf(state, stateBounds));
   };
 

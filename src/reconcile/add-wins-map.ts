@@ -54,9 +54,11 @@ export function add(map: AddWinsMap, item: string, quantity: number, tag: Tag): 
   checkItem(item);
   const present = quantityOf(valuesOf(sharesOf(map, item)));
   if (quantity === 0 || !isWhole(quantity))
-    throw new RangeError(`an addition is a whole number, and not 0; it is ${quantity}`);
+    throw new RangeError(`an addition must be a whole number other than 0, not ${quantity}`);
   if (quantity > 0 && !isWhole(present + quantity))
-    throw new RangeError(`there are ${present} already: with ${quantity} more they cannot be counted exactly`);
+    throw new RangeError(
+      `the quantity is already ${present}: adding ${quantity} would make it too large to count exactly`,
+    );
   const edit = partsOf(tag);
   if (hasSeen(map.seen, edit.editor, edit.counter)) return map;
   if (present + quantity <= 0) return noted(forgetEnded(remove(map, item), edit), edit);
@@ -73,7 +75,7 @@ export function add(map: AddWinsMap, item: string, quantity: number, tag: Tag): 
  */
 export function setQuantity(map: AddWinsMap, item: string, quantity: number, tag: Tag): AddWinsMap {
   checkItem(item);
-  if (!isPositive(quantity)) throw new RangeError(`a quantity is a whole number from 1, not ${quantity}`);
+  if (!isPositive(quantity)) throw new RangeError(`a quantity must be a whole number of at least 1, not ${quantity}`);
   const edit = partsOf(tag);
   if (hasSeen(map.seen, edit.editor, edit.counter)) return map;
   const kept = forgetEnded(remove(map, item), edit);
@@ -109,9 +111,7 @@ export function merge(a: AddWinsMap, b: AddWinsMap): AddWinsMap {
 /** Merges all versions of a key into one map. Throws a TypeError if one of them is no such map. */
 export function addWins(siblings: readonly AddWinsMap[]): AddWinsMap {
   if (!siblings.every(isAddWinsMap))
-    throw new TypeError(
-      'addWins: not all siblings are add-wins maps: leave out those that isAddWinsMap() says are none',
-    );
+    throw new TypeError('addWins: not all siblings are add-wins maps: filter them with isAddWinsMap()');
   return siblings.reduce((a, b) => merge(a, b), emptyMap());
 }
 
@@ -210,11 +210,12 @@ function unseenBy(seen: SeenTags, shares: Shares): Shares {
 }
 
 function checkItem(item: unknown): void {
-  if (typeof item !== 'string') throw new TypeError(`an item is text, not ${item}`);
+  if (typeof item !== 'string') throw new TypeError(`an item must be a string, not ${item}`);
 }
 
 function partsOf(tag: Tag): TagParts {
   const parts = typeof tag === 'string' ? parseTag(tag) : undefined;
-  if (parts === undefined) throw new TypeError(`a tag is editor#counter, as createEditor() makes them, not ${tag}`);
+  if (parts === undefined)
+    throw new TypeError(`a tag must be editor#counter, as createEditor() makes them, not ${tag}`);
   return parts;
 }

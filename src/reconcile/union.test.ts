@@ -44,7 +44,7 @@ describe('union', () => {
   test('refuses anything but texts and numbers', () => {
     for (const item of [{ id: 1 }, undefined, null])
       expect(() => union([[item as never], ['a']])).toThrow(
-        new TypeError(`union: an item is text or a number, not ${item}`),
+        new TypeError(`union: an item must be a string or a number, not ${item}`),
       );
   });
 

@@ -10,7 +10,7 @@ export function union<T extends string | number>(siblings: readonly (readonly T[
   const items = siblings.flat();
   for (const item of items)
     if (typeof item !== 'string' && typeof item !== 'number')
-      throw new TypeError(`union: an item is text or a number, not ${item}`);
+      throw new TypeError(`union: an item must be a string or a number, not ${item}`);
   return [...new Set(items)].sort(compare);
 }
 

@@ -67,7 +67,7 @@ export class Admission {
     if (this.#waitingBytes + bytes <= this.#bounds.waitingBytes) return;
     const { waiting, waitingBytes } = this.load;
     throw new NoRoomError(
-      `${waiting} requests of this store with ${waitingBytes} bytes wait already: wait for some of them, or use putMany`,
+      `${waiting} requests of this store (${waitingBytes} bytes) are already queued: wait for some of them, or use putMany`,
     );
   }
 

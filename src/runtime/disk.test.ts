@@ -265,7 +265,7 @@ test('an opening without an answer fails after 60 s, with a named cause', async 
   });
   const opening = disk.open().then(String, String);
   await vi.advanceTimersByTimeAsync(60_000);
-  expect(await opening).toMatch(/does not open \(no answer for 60 s\): close other tabs/);
+  expect(await opening).toMatch(/did not open \(no answer for 60 s\): close other tabs/);
 });
 
 test.each([
@@ -332,7 +332,7 @@ test('[STO-6] a database that was deleted while it was open is a named alarm', a
   expect(alarms.list()).toMatchObject([
     {
       code: 'storage-cleared',
-      message: expect.stringMatching(/deleted what this tab had stored.*gets again what other tabs have/),
+      message: expect.stringMatching(/stored data was deleted.*recovers the data that other tabs have/),
     },
   ]);
   memory.lose();

@@ -102,7 +102,7 @@ export class DriverDisk {
       .catch((error: unknown) => Promise.reject(StorageFailure.of(error)));
     if (this.#isClosed()) {
       await this.#storage.close();
-      throw new StorageFailure('lost', 'it was closed while it opened');
+      throw new StorageFailure('lost', 'it was closed while it was opening');
     }
     this.#state = 'open';
     this.#reads.opened();
@@ -118,7 +118,7 @@ export class DriverDisk {
         reject(
           new StorageFailure(
             'failed',
-            `the database does not open (no answer for ${diskTimeoutMs / 1000} s): ${restart}`,
+            `the database did not open (no answer for ${diskTimeoutMs / 1000} s): ${restart}`,
           ),
         );
         opening.then(() => this.#closeLate(generation)).catch(() => undefined);
@@ -225,8 +225,8 @@ export class DriverDisk {
     if (unsound > 0) {
       this.#alarms.raise(
         'history-mended',
-        `this tab's membership history had events that no other tab takes (${unsound} of them), which were left out: ` +
-          'check the members and the settings of the ring, and correct what is wrong',
+        `this tab's membership history had invalid events (${unsound} of them), which were skipped: ` +
+          "check the ring's members and settings, and correct any that are wrong",
       );
       const generation = this.#generation;
       const write = { kind: 'history', history: stored.history } as const;
@@ -340,7 +340,10 @@ export class DriverDisk {
         'the disk or the quota is full: this tab stores nothing new until space is freed',
       );
     } else {
-      this.#alarms.raise('storage-failed', `the database refuses work (${message}): nothing of it was acknowledged`);
+      this.#alarms.raise(
+        'storage-failed',
+        `a database operation failed (${message}): none of its writes were acknowledged`,
+      );
     }
   }
 
@@ -392,7 +395,7 @@ export class DriverDisk {
           const { message } = StorageFailure.of(error);
           this.#alarms.raise(
             'storage-lost',
-            `the database does not open again (${message}), and this tab refuses writes: reload the page`,
+            `the database cannot be reopened (${message}), and this tab refuses writes: reload the page`,
           );
           this.#retry();
         },
@@ -420,10 +423,11 @@ export class DriverDisk {
 }
 
 const cleared =
-  'Somebody, or the browser, has deleted what this tab had stored. It goes on with an empty database, and gets again what ' +
-  'other tabs have: look whether anything is missing that only this browser had.';
+  'This tab’s stored data was deleted, by a user or by the browser. The tab continues with an empty database, and recovers the data that ' +
+  'other tabs have. Check whether any data that was only in this browser is missing.';
 
-const damaged = "of this tab's records are damaged and were left out: they come back from other tabs that have copies";
+const damaged =
+  "of this tab's records are damaged and were skipped: they will be recovered from other tabs that have copies";
 
 /** The advice for a database that does not answer. */
 const restart = 'close other tabs of this page, or restart the browser, then open the page again';

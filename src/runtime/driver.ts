@@ -590,7 +590,7 @@ export class Driver {
 }
 
 const taken =
-  'another tab of this browser has this node now, so it has stopped here: reload this page to join as another node';
+  'another tab of this browser has taken over this node, so it has stopped here: reload this page to join as another node';
 
 const paused =
-  'another tab has paused this one for a moment, to see what the others do without it: your changes wait until it goes on';
+  'another tab has briefly paused this one, to see how the others cope without it: your changes wait until it resumes';

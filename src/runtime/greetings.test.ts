@@ -75,7 +75,7 @@ test('[NET-5] the alarm names the tab to reload', () => {
   const { greetings, hears, alarm } = station();
   for (const id of [peer, other]) greetings.up(id);
   hears(older);
-  const rest = 'Until then these tabs work apart, and what each saves is kept.';
+  const rest = 'Until then these tabs do not sync with each other, but each keeps its changes.';
   expect(alarm()).toBe(`Tab ${peer} has an older version of this page: reload that tab. ${rest}`);
   hears(older, other);
   expect(alarm()).toBe(`Tabs ${peer}, ${other} have an older version of this page: reload those tabs. ${rest}`);

@@ -152,7 +152,7 @@ function messageOf(older: readonly NodeId[], newer: readonly NodeId[]): string |
     const tabs = newer.length === 1 ? 'tab' : 'tabs';
     parts.push(`This tab has an older version of this page than ${tabs} ${namesOf(newer)}: reload this tab.`);
   }
-  return `${parts.join(' ')} Until then these tabs work apart, and what each saves is kept.`;
+  return `${parts.join(' ')} Until then these tabs do not sync with each other, but each keeps its changes.`;
 }
 
 function namesOf(ids: readonly NodeId[]): string {

@@ -20,8 +20,8 @@ export class MessageFaults {
     this.#unsent += 1;
     this.#alarms.raise(
       'message-unsent',
-      `${this.#unsent} messages of this tab (the last: '${type}') were not sent, since no tab would take them: ` +
-        'that is a fault of Tabring, so reload this tab, and report it',
+      `${this.#unsent} messages from this tab (the last: '${type}') were not sent, because other tabs would reject them: ` +
+        'this is a bug in Tabring, so reload this tab, and report it',
     );
   }
 
@@ -38,7 +38,7 @@ export class MessageFaults {
 
   #updateAlarm(): void {
     const tabs = [...this.#unsound].map(([peer, events]) => `${peer} (${events})`).join(', ');
-    const message = `Some tabs send membership events that no other tab takes. These were left out: ${tabs}. Reload those tabs`;
+    const message = `Some tabs are sending invalid membership events, which were skipped: ${tabs}. Reload those tabs`;
     this.#alarms.update({ 'history-unsound': tabs === '' ? undefined : message });
   }
 }

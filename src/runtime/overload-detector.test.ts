@@ -76,14 +76,14 @@ test('a few requests say little', () => {
 });
 
 test.each<[what: string, takes: Omit<Takes, 'request'>]>([
-  ['processor', { late: 200, disk: 250, peers: { ant: 300, bee: 300 } }],
+  ['CPU is busy', { late: 200, disk: 250, peers: { ant: 300, bee: 300 } }],
   ['disk', { disk: 300, peers: { ant: 320, bee: 310 } }],
   ['disk', { read: 350, peers: { ant: 5, bee: 15 } }],
-  ['asks for so much at once', { waited: 450 }],
-  ['asks for so much at once', { waited: 450, disk: 5, peers: { ant: 2, bee: 8 } }],
-  ['bee answers late', { waited: 450, disk: 5, peers: { ant: 2, bee: 80 } }],
-  ['bee answers late', { disk: 5, peers: { ant: 20, bee: 400 } }],
-  ['all others answer late', { disk: 5, peers: { ant: 300, bee: 400 } }],
+  ['sends so many requests at once', { waited: 450 }],
+  ['sends so many requests at once', { waited: 450, disk: 5, peers: { ant: 2, bee: 8 } }],
+  ['bee responds slowly', { waited: 450, disk: 5, peers: { ant: 2, bee: 80 } }],
+  ['bee responds slowly', { disk: 5, peers: { ant: 20, bee: 400 } }],
+  ['all other nodes respond slowly', { disk: 5, peers: { ant: 300, bee: 400 } }],
 ])('the alarm says what keeps requests: %s', (what, takes) => {
   const { half } = watched();
   half(200, { request: 500, ...takes });
@@ -94,5 +94,5 @@ test('[BATCH-3] the alarm blames neither disk nor peers for the time in which a 
   const { half } = watched();
   const takes = { request: 900, waited: 700, mayWait: true, disk: 110, peers: { ant: 190, bee: 200 } } as const;
   half(200, takes);
-  expect(half(200, takes).join()).toContain('asks for so much at once');
+  expect(half(200, takes).join()).toContain('sends so many requests at once');
 });

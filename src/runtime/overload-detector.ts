@@ -124,15 +124,15 @@ export class OverloadDetector {
     } = Object.fromEntries([...this.#took].map(([part, { count, ms }]) => [part, ms / count]));
     const [[slowest, ms] = ['', 0], [, next] = ['', 0]] = Object.entries(peers).sort(([, a], [, b]) => b - a);
     const disk = Math.max(writes, reads);
-    if (processor > busyMs) return 'this tab’s processor is busy: close other tabs and programs, or ask for less.';
+    if (processor > busyMs) return 'this tab’s CPU is busy: close other tabs and programs, or send fewer requests.';
     // If each request is quick once it has begun, their number is the cause.
     if (this.#waitedMs > this.#slowMs / 2 && Math.max(disk, ms) <= busyMs)
-      return 'this tab asks for so much at once that most of it waits its turn: ask for less at a time, as putMany does.';
+      return 'this tab sends so many requests at once that most of them are queued: send fewer at a time, as putMany does.';
     // The times of other tabs include their disks.
-    if (disk > ms / 2) return 'this device’s disk is slow: end what else uses it.';
-    if (ms > 2 * next) return `${slowest} answers late: close its tab, or others on its device.`;
-    return 'all others answer late: the network is slow, or they are asked for too much.';
+    if (disk > ms / 2) return 'this device’s disk is slow: close other programs that use it.';
+    if (ms > 2 * next) return `${slowest} responds slowly: close its tab, or other tabs on its device.`;
+    return 'all other nodes respond slowly: the network is slow, or they are overloaded.';
   }
 }
 
-const tooSlow = `More than one request of 100 takes longer than ${slowMs} ms, above all since`;
+const tooSlow = `More than 1 in 100 requests takes longer than ${slowMs} ms, mainly because`;

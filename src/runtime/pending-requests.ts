@@ -345,7 +345,7 @@ export function failure(
 ): StorageError | ClosedError | OverloadedError {
   switch (error) {
     case 'storage':
-      return new StorageError('no storage that could take this is open: see the alarms of view()');
+      return new StorageError('no open storage can accept this: see the alarms of view()');
     case 'closed':
       return new ClosedError('this node is not in the ring, or is leaving it');
     case 'holds':
@@ -354,7 +354,7 @@ export function failure(
       );
     case 'history':
       return new OverloadedError(
-        'the membership history is full: it gets shorter once all members are within reach, so open the tabs that are ' +
+        'the membership history is full: it shrinks once all members are reachable, so open the tabs that are ' +
           'away, or remove the nodes that are gone for good',
       );
     default:

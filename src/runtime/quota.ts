@@ -116,7 +116,7 @@ export class Quota {
     const left = Math.max(0, quota - usage);
     const isNearlyFull = quota > 0 && left < Math.min(quota / 10, nearlyFullBytes);
     const room = `${megabytes(left)} of the ${megabytes(quota)} that this page may store are left`;
-    const nearlyFull = `${room}: free space on this device, or leave rooms that are done with.`;
+    const nearlyFull = `${room}: free space on this device, or leave rooms that you no longer need.`;
     this.#alarms.update({
       'storage-nearfull': isNearlyFull ? nearlyFull : undefined,
       'storage-evictable': !persisted && (isNearlyFull || this.#isRefused) ? evictable : undefined,
@@ -125,7 +125,7 @@ export class Quota {
 }
 
 const evictable =
-  'The browser has not agreed to keep what this page stores, and may delete all of it at once when space runs short: ' +
+  'The browser has not agreed to keep this page’s data, and may delete all of it when space runs low: ' +
   'install the page and ask again, and keep the room open in another browser, too.';
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;

@@ -75,7 +75,7 @@ export async function askHook(
     const admitted = await Promise.race([call(), late]);
     return admitted ? checked(admitted, invitationId) : 403;
   } catch (error) {
-    console.error('Tabring has refused a socket, since the hook "admit" has failed:', error);
+    console.error('Tabring refused a socket, because the hook "admit" failed:', error);
     return 503;
   } finally {
     clearTimeout(timer);
@@ -98,7 +98,7 @@ function checked({ owner, roomOwner, quota }: Account, invitationId: string | un
   const count = (name: keyof Quota, least: number): number | undefined => {
     const value = quota?.[name] ?? undefined;
     if (value === undefined || (Number.isSafeInteger(value) && value >= least)) return value;
-    throw new RangeError(`quota.${name} must be a whole number from ${least} on, or be left out`);
+    throw new RangeError(`quota.${name} must be a whole number of at least ${least}, or be left out`);
   };
   return {
     owner,

@@ -61,7 +61,7 @@ function parseSubnet(text: string): Subnet {
   const address = parseAddress(first);
   if (address !== undefined && first === text) return [address, 128];
   if (address === undefined || !ipaddr.isValidCIDR(text)) {
-    throw new RangeError(`TABRING_PROXIES: "${text}" is not an address, nor a subnet such as 10.0.0.0/8`);
+    throw new RangeError(`TABRING_PROXIES: "${text}" is neither an IP address nor a subnet such as 10.0.0.0/8`);
   }
   const [network, bits] = ipaddr.parseCIDR(text);
   return [address, network.kind() === 'ipv4' ? mappedPrefixBits + bits : bits];

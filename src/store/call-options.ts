@@ -54,6 +54,6 @@ export function givenOptions(method: Method, options: CallOptions, n: () => numb
   checkFlag(method, 'deleted', deleted);
   if (r !== undefined || w !== undefined) checkQuorums('', { n: n(), r: r ?? 1, w: w ?? 1 });
   if (r !== undefined && context !== undefined)
-    throw new TypeError(`${method}: with a context it reads nothing, so leave r out`);
+    throw new TypeError(`${method}: r has no effect together with a context, so leave r out`);
   return { signal, r, w, context, values, prefix, deleted, known, hold, within };
 }

@@ -18,5 +18,5 @@ test.each([undefined, internalsVersion + 1])(
 
 test('an object with some methods of a store is no store', async () => {
   const { bytes, closed } = await open(new MemoryHub());
-  await expect(openCollection({ bytes, closed }, 'todo/')).rejects.toThrow('the first argument is no store');
+  await expect(openCollection({ bytes, closed }, 'todo/')).rejects.toThrow('the first argument is not a store');
 });

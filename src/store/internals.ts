@@ -69,7 +69,7 @@ export interface WithInternals {
 export function internalsOf(store: unknown, caller = 'Tabring'): StoreInternals {
   const { '~internals': internals }: Partial<WithInternals> = Object(store);
   if (internals === undefined)
-    throw new TypeError(`${caller}: the first argument is no store: pass the result of \`await openStore(…)\``);
+    throw new TypeError(`${caller}: the first argument is not a store: pass the result of \`await openStore(…)\``);
   if (internals.version !== internalsVersion)
     throw new TypeError(
       `${caller}: another version of Tabring has opened this store: import all of Tabring from one version (\`npm ls tabring\` lists them)`,

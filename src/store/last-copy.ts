@@ -10,7 +10,7 @@ export function lastCopyError(node: RingNode): UnsyncedError | undefined {
   if (keys === 0) return undefined;
   return new UnsyncedError(
     keys,
-    "this node has not left, since no other node takes the room's data: open the room elsewhere first, or call leave({ force: true }) to delete it",
+    "this node has not left, because no other node has taken the room's data: open the room elsewhere first, or call leave({ force: true }) to delete it",
   );
 }
 

@@ -16,6 +16,6 @@ export function checkHasSecret(options: Room): void {
   const needsSecret = isClosed(options.room) && optionOf(options, 'ports')?.transport === undefined;
   if (!needsSecret && !hasUndefinedSecret(options)) return;
   throw new TypeError(
-    `openStore: the secret of the room ${JSON.stringify(options.room)} is missing: pass it once you have it. Without a secret, everybody who knows the room's name could read and write it. To open that public room on purpose, pass allowPublic: true`,
+    `openStore: the secret of the room ${JSON.stringify(options.room)} is missing: pass it once you have it. Without a secret, anyone who knows the room's name could read and write it. To open that public room on purpose, pass allowPublic: true`,
   );
 }

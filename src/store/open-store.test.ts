@@ -52,7 +52,7 @@ test('storage that never opens is a StorageError after 60 s, with what to do', a
   }
   const ports = { transport: hub.transport(), storage: new Silent() };
   const opening = within(openStore({ ...optionsOn(hub), ports }), 61_000);
-  await expect(opening).rejects.toThrow(/^storage failed: the database does not open .*restart the browser/);
+  await expect(opening).rejects.toThrow(/^storage failed: the database did not open .*restart the browser/);
   await expect(opening).rejects.toMatchObject({ name: 'StorageError' });
   expect(vi.getTimerCount()).toBe(0);
 });
@@ -137,7 +137,7 @@ test('a database that cannot be deleted makes leave() reject with a StorageError
 test.each([Math.random, () => Number.NaN, 7])('[VER-1] an invalid source of seeds is refused: %s', async (random) => {
   const { ports, ...options } = optionsOn(new MemoryHub());
   const opening = Reflect.apply(openStore, undefined, [{ ...options, ports: { ...ports, random } }]);
-  await expect(within(opening)).rejects.toThrow(/^openStore: ports\.random must be .* whole numbers/);
+  await expect(within(opening)).rejects.toThrow(/^openStore: ports\.random must be .* 32-bit integers/);
 });
 
 test('a signal that closes a store leaves no unhandled rejection', async () => {

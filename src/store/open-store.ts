@@ -138,7 +138,7 @@ function occupy({ transport, storage, clock }: Partial<Ports>) {
   const all = Object.entries({ transport, storage, clock });
   for (const [name, port] of all)
     if (port !== undefined && occupied.has(port))
-      throw new TypeError(`openStore: ports.${name} was given to another store: make one for each`);
+      throw new TypeError(`openStore: ports.${name} was given to another store: create one for each store`);
   for (const [, port] of all) if (port !== undefined) occupied.add(port);
   return (): void => again.forEach((port) => void occupied.delete(port));
 }

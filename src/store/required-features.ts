@@ -37,12 +37,12 @@ export function checkBrowser(): void {
 export const missingOf = (natives: readonly string[]): string | undefined => natives.find((path) => !isThere(path));
 
 const causes: Readonly<Record<string, string>> = {
-  indexedDB: 'no IndexedDB, in which a tab keeps its data. Leave the private window, or allow this page to store data',
+  indexedDB: 'no IndexedDB, where a tab stores its data. Leave the private window, or allow this page to store data',
 };
 
 export const lacking = (missing: string): UnsupportedError =>
   new UnsupportedError(
     missing,
     `openStore: this browser has ${causes[missing] ?? `no ${missing}: it is too old, or something turns that off`}. ` +
-      `Tabring runs in ${supportedBrowsers}; a test without a browser gives ports of its own, as of tabring/testing`,
+      `Tabring runs in ${supportedBrowsers}; in a test without a browser, pass your own ports, such as those of tabring/testing`,
   );

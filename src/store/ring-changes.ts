@@ -33,11 +33,12 @@ export async function configureRing(driver: Driver, { ring }: NodeView, change: 
 
 export async function removeMember(driver: Driver, { members }: NodeView, node: NodeId): Promise<void> {
   const isMember = members.some(({ id, status }) => id === node && status !== 'left');
-  if (!isMember) throw new MemberError(`${describeValue(node)} is no member of this ring: view() has their ids`);
+  if (!isMember)
+    throw new MemberError(`${describeValue(node)} is not a member of this ring: view() lists the members' ids`);
   expectReply(await driver.request({ kind: 'remove', node }), 'done');
 }
 
-const withoutSecret = 'this room has no secret that could be replaced';
+const withoutSecret = 'this room has no secret to replace';
 
 const successorAt = async (transport: TransportPort): Promise<string> =>
   transport.successor?.() ?? anySuccessorOf(transport.secret?.() ?? '');

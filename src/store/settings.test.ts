@@ -61,7 +61,7 @@ test('the signaling server is the root of the server that the page came from, un
   }
   // The origin of a page that was opened from a file.
   vi.stubGlobal('location', { origin: 'null', protocol: 'file:' });
-  expect(() => asGiven({ room: 'r' })).toThrow(/^there is no signaling server .*file:.*three ways out/);
+  expect(() => asGiven({ room: 'r' })).toThrow(/^there is no signaling server .*file:.*three options/);
   expect(asGiven({ room: 'r', signaling: false })).toMatchObject({ signaling: false });
   vi.unstubAllGlobals();
 });

@@ -56,7 +56,7 @@ export function nodeOptionsOf(
 function seedOf(random: unknown): number {
   const seed: unknown = typeof random === 'function' ? random() : undefined;
   if (typeof seed === 'number' && Number.isInteger(seed)) return seed;
-  throw wrong('ports.random', 'a function that returns whole numbers of 32 bits, at random');
+  throw wrong('ports.random', 'a function that returns random 32-bit integers');
 }
 
 /** The check of an option, and the same in words. */
@@ -96,7 +96,7 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   ],
   secret: [
     isSecret,
-    'a result of createSecret(), 43 characters, or of createSealedSecret(): a password would be guessed',
+    'a result of createSecret(), 43 characters, or of createSealedSecret(): a password could be guessed',
   ],
   allowPublic: oneOf(true, false),
   onSecret: callable,
@@ -115,7 +115,7 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   zone: text(0, zoneLength),
   keep: [
     (given) => typeof given === 'boolean' || typeof given === 'function' || isToken(given),
-    'true, "auto", the token that your backend has made, or a function that gets one',
+    'true, "auto", a token from your backend, or a function that gets one',
   ],
   codec: [isCodec, 'an object with encode and decode'],
   durability: oneOf('strict', 'one-strict', 'relaxed'),
@@ -164,7 +164,7 @@ function resolved(signaling: unknown): unknown {
 function withoutDefault(must: string): Error {
   const protocol = globalThis.location?.protocol;
   if (protocol === undefined) return wrong('signaling', `${must}${inNode}`);
-  return new NoSignalingServer("this page's address", `no web server has served the page (${protocol})`);
+  return new NoSignalingServer("this page's address", `the page was not loaded from a web server (${protocol})`);
 }
 
 const inNode = '. In Node.js, import openStore from "tabring/node" instead';
@@ -187,7 +187,8 @@ export function settingsOf(options: StoreOptions<unknown>): StoreSettings {
   if (secret !== undefined && !isSealed(secret) && ports?.transport !== undefined)
     throw wrong('secret', 'left out: ports.transport decides which nodes it links');
   const refusal = Array.isArray(iceServers) ? iceRefusal(iceServers) : undefined;
-  if (refusal !== undefined) throw wrong('iceServers', `a list that this browser accepts, and it says: ${refusal}`);
+  if (refusal !== undefined)
+    throw wrong('iceServers', `a list that this browser accepts. The browser says: ${refusal}`);
   const { weight, durability, underQuorum, join } = { ...defaultOptions, ...options };
   // Without a server, no other device can come.
   const invited = options.invited === true && options.signaling !== false;
@@ -232,7 +233,7 @@ export function checkPorts({ ports = {}, signaling }: StoreOptions<unknown>): vo
     const isInNode = missing !== undefined && 'process' in globalThis;
     throw wrong(
       `ports.${name}`,
-      `an object with ${method}(), as of tabring/testing, or left out where there is ${missing ?? natives[0]}${isInNode ? inNode : ''}`,
+      `an object with ${method}(), such as one from tabring/testing, or left out where ${missing ?? natives[0]} is available${isInNode ? inNode : ''}`,
     );
   }
 }

@@ -18,15 +18,16 @@ export function checkSignal(signal: unknown): void {
 }
 
 export function checkKey(key: unknown): asserts key is string {
-  if (typeof key !== 'string') throw new KeyError(`a key is a string, not ${typeof key}`);
-  if (key === '') throw new KeyError('a key has at least one character');
+  if (typeof key !== 'string') throw new KeyError(`a key must be a string, not ${typeof key}`);
+  if (key === '') throw new KeyError('a key must have at least one character');
   if (key.length <= limits.keyBytes && !isWellFormed(key))
-    throw new KeyError('a key is well-formed text: this one has a lone surrogate');
+    throw new KeyError('a key must be well-formed text: this one has a lone surrogate');
   // A character has at most three bytes.
   if (3 * key.length <= limits.keyBytes) return;
   // A character has at least one byte: a key with too many of them is refused without being encoded.
   const bytes = key.length > limits.keyBytes ? key.length : utf8Of(key).length;
-  if (bytes > limits.keyBytes) throw new KeyError(`a key has at most ${limits.keyBytes} bytes of UTF-8, not ${bytes}`);
+  if (bytes > limits.keyBytes)
+    throw new KeyError(`a key can have at most ${limits.keyBytes} bytes of UTF-8, not ${bytes}`);
 }
 
 /** A promise would be stored as whatever the codec makes of it, and read back as no value. */
@@ -40,7 +41,7 @@ export function checkSettled(value: unknown): void {
 }
 
 const valueTooLarge = (bytes: number | string): ValueTooLargeError =>
-  new ValueTooLargeError(`a value has at most ${limits.valueBytes} bytes, not ${bytes}: split it`);
+  new ValueTooLargeError(`a value can have at most ${limits.valueBytes} bytes, not ${bytes}: split it`);
 
 export function checkValue(bytes: Uint8Array): void {
   if (bytes.length > limits.valueBytes) throw valueTooLarge(bytes.length);

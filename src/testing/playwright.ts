@@ -477,7 +477,8 @@ export class TabRing<T extends RingTab = RingTab> {
     const faults = paths.filter((fault) => hasGroups(fault, groups));
     if (faults.length === 0) {
       const present = paths.map((fault) => this.#log.describe(actionOf(fault), fault.groups));
-      const advice = paths.length > 0 ? listed('Pass those of one of these:', present) : 'No path is cut or slow';
+      const advice =
+        paths.length > 0 ? listed('Pass the groups of one of these faults:', present) : 'No path is cut or slow';
       throw new Error(`ring.heal would heal nothing: no fault has these groups. ${advice}`);
     }
     return faults;
@@ -507,7 +508,7 @@ export class TabRing<T extends RingTab = RingTab> {
     }
     if (leaks.length === 0) return undefined;
     const advice =
-      'Unless the test or the page has copied these versions, as by an import, report this as a bug of Tabring';
+      'Unless the test or the page has copied these versions, for example with an import, report this as a bug in Tabring';
     return new Error(`${listed('Data has crossed the cut, so the test had no partition:', leaks)}\n${advice}`);
   }
 
@@ -559,7 +560,7 @@ export class TabRing<T extends RingTab = RingTab> {
 
   #checkTabs(method: string, tabs: readonly T[]): void {
     if (!tabs.every(isTab))
-      throw new TypeError(`ring.${method}: that is no tab. Pass an element of \`await ring.open(…)\``);
+      throw new TypeError(`ring.${method}: that is not a tab. Pass an element of \`await ring.open(…)\``);
   }
 
   #checkOpen(method: string, tabs: readonly T[]): void {

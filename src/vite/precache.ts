@@ -76,7 +76,7 @@ export function filesOfPage(
     const path = join(folder, name);
     if (name === workerName || notOfPage.some((rule) => rule.test(name)) || !statSync(path).isFile()) return [];
     if (statSync(path).size > mostBytes) {
-      console.warn(`[tabring] ${name} has more than ${mostBytes / 1e6} MB, so the page has it only while online.`);
+      console.warn(`[tabring] ${name} is larger than ${mostBytes / 1e6} MB, so it is available only online.`);
       return [];
     }
     const { revision, stamped } = revise(name, readFileSync(path));

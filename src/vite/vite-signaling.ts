@@ -70,7 +70,7 @@ function introduceAsMiddleware(
 const memberOf = (value: unknown, name: string): unknown => Reflect.get(Object(value), name);
 
 const advice =
-  'Tabs of other browsers cannot meet here: run "npx tabring serve --origin ORIGIN", and pass its address as `signaling`.';
+  'Tabs in other browsers cannot connect: run "npx tabring serve --origin ORIGIN", and pass its address as `signaling`.';
 
 /** Takes the WebSockets of tabs on this server. Returns a function that stops it. */
 function introduce(
@@ -83,7 +83,7 @@ function introduce(
   const options = { ...optionsFromEnvironment(process.env), isAllowedHost };
   const signaling = startKept?.(options) ?? new Service(options).signaling;
   const warnOfTaken = (): void =>
-    vite.config.logger?.warnOnce(`[tabring] The application takes all WebSockets of its server. ${advice}`);
+    vite.config.logger?.warnOnce(`[tabring] The application handles all WebSockets on its server. ${advice}`);
   // Nuxt passes each WebSocket on to its own server, except those at Vite's base.
   const moveToBase = (request: IncomingMessage): void => {
     if (isFromTab(request, vite)) request.url = vite.config.base + request.url?.replace(/^[^?]*/, '');

@@ -186,5 +186,5 @@ test('[YJS-15] wrong versions are refused', async () => {
   const { a } = await ring(1);
   const make = (options: object) => expect(() => new TabringProvider(a, 'notes', newDoc(), options));
   make({ version: '2' }).toThrow('version must be a whole number');
-  make({ minVersion: 2 }).toThrow('would outdate this page');
+  make({ minVersion: 2 }).toThrow('would make this page outdated');
 });

@@ -128,7 +128,7 @@ export class Incoming {
       if (added.length > 1) for (const one of added) this.#apply([one]);
       else {
         const key = JSON.stringify(added[0]?.key);
-        this.#report(new Error(`the document leaves out ${key}, which is no Yjs update: delete it`, { cause }));
+        this.#report(new Error(`the document leaves out ${key}, which is not a Yjs update: delete it`, { cause }));
       }
     }
   }

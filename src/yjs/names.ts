@@ -8,7 +8,7 @@ export function prefixOf(store: unknown, name: unknown, caller: string, call: st
   internalsOf(store, caller);
   if (typeof name !== 'string' || name === '' || name.length > limits.nameLength)
     throw new TypeError(
-      `${caller}: the second argument is no name of 1 to ${limits.nameLength} characters: write \`${call}\``,
+      `${caller}: the second argument is not a name of 1 to ${limits.nameLength} characters: write \`${call}\``,
     );
   // No prefix may begin with that of another document.
   return `${allDocuments}${name.replace(/[%/]/g, encodeURIComponent)}/`;

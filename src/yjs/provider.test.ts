@@ -122,10 +122,11 @@ test('[YJS-1] undo takes back only the edits of its tab, also after compactions'
 test('[YJS-1] wrong arguments are refused with the right ones named', async () => {
   const { a } = await ring(1);
   const make = (...given: unknown[]) => expect(() => Reflect.construct(TabringProvider, given));
-  make('room', newDoc()).toThrow('the first argument is no store');
-  make(Promise.resolve(a), 'notes', newDoc()).toThrow('the first argument is no store');
-  for (const name of [newDoc(), '', 'x'.repeat(257)]) make(a, name, newDoc()).toThrow('the second argument is no name');
-  make(a, 'notes', newDoc().getText()).toThrow('the third argument is no Y.Doc');
+  make('room', newDoc()).toThrow('the first argument is not a store');
+  make(Promise.resolve(a), 'notes', newDoc()).toThrow('the first argument is not a store');
+  for (const name of [newDoc(), '', 'x'.repeat(257)])
+    make(a, name, newDoc()).toThrow('the second argument is not a name');
+  make(a, 'notes', newDoc().getText()).toThrow('the third argument is not a Y.Doc');
 });
 
 test('[YJS-4] an update of 3 MB reaches the other tabs of a sealed room, and outlasts export and import', async () => {

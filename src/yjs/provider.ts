@@ -129,9 +129,9 @@ export class TabringProvider {
     const call = "new TabringProvider(store, 'notes', doc)";
     this.prefix = prefixOf(store, name, 'TabringProvider', call);
     if (typeof doc?.transact !== 'function')
-      throw new TypeError(`TabringProvider: the third argument is no Y.Doc: write \`${call}\``);
+      throw new TypeError(`TabringProvider: the third argument is not a Y.Doc: write \`${call}\``);
     if (seed !== undefined && typeof seed !== 'function')
-      throw new TypeError('TabringProvider: seed must be a function that writes into the Doc that it gets');
+      throw new TypeError('TabringProvider: seed must be a function that writes into the Doc that is passed to it');
     checkVersions('TabringProvider', version, minVersion);
     store.closed.throwIfAborted();
     const { signal } = this.#ending;

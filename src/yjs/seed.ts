@@ -25,7 +25,8 @@ export function seedUpdate(fill: (doc: Doc) => void): Uint8Array {
   const madeBy = (clientID: number): Uint8Array => {
     const doc = Object.assign(new Doc(), { clientID });
     const result: unknown = doc.transact(() => fill(doc));
-    if (result instanceof Promise) throw new TypeError('seed must fill the document at once: load its content first');
+    if (result instanceof Promise)
+      throw new TypeError('seed must fill the document synchronously: load its content first');
     refuseNestedTypes(doc);
     return encodeStateAsUpdateV2(doc);
   };

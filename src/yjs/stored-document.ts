@@ -9,7 +9,7 @@ import { dropBeatenCopies } from './restores/rivals.ts';
 import { type Entry, UpdateLog } from './update-log.ts';
 
 const refuse = (): never => {
-  throw new Error('this log is only for reading');
+  throw new Error('this log is read-only');
 };
 const noStore: ByteStore = { get: refuse, put: refuse, delete: refuse, watchPrefix: refuse };
 

@@ -64,6 +64,6 @@ test('[KEEP-4] two users make a room each, and fresh browsers find both in the k
       expect(await page.evaluate(readNotes)).toEqual({ notes, coverage: 1 });
       await page.close();
     }
-    expect(await command.run('status', '--data', join(folder, 'rooms'))).toMatch(/runs .*: 2 rooms.*exit 0$/s);
+    expect(await command.run('status', '--data', join(folder, 'rooms'))).toMatch(/is running .*: 2 rooms.*exit 0$/s);
   });
 });

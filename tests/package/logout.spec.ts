@@ -104,7 +104,7 @@ test('a tab from before a revocation says that it cannot save, invites nobody, a
   await stale.goto(link);
   await expectRoom(stale);
   await choose(stale, 'Invite');
-  await choose(owner, 'Shut out a lost device', 'Shut them out');
+  await choose(owner, 'Revoke a lost device’s access', 'Revoke access');
   await expect(owner.getByRole('dialog')).toContainText('no longer works');
   await expect(stale.getByRole('dialog')).toContainText('no longer has a working invitation');
   await press(stale, 'Close');
@@ -138,7 +138,7 @@ test('what is typed into a tab from before a revocation never reads as saved', a
   const [stale, fresh] = [await device.newPage(), await device.newPage()];
   await stale.goto(owner.url());
   await expect(statusOf(stale)).toHaveText('Saved on the server');
-  await choose(owner, 'Shut out a lost device', 'Shut them out');
+  await choose(owner, 'Revoke a lost device’s access', 'Revoke access');
   await expect(owner.getByRole('dialog')).toContainText('no longer works');
   await fresh.goto(owner.url());
   await expect(badgeOf(stale)).toContainText('can no longer save changes');

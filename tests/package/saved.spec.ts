@@ -136,7 +136,7 @@ test('a room that began while the server was away is kept when the server is bac
   await expectBoard(await visit(ann.page.url()), 'Saved on the server', ['hotel']);
 });
 
-test('after "Shut out a lost device", the old link says so, and its edits come along to the new link', async ({
+test('after "Revoke a lost device’s access", the old link says so, and its edits come along to the new link', async ({
   ring,
   visit,
   startKeeper,
@@ -148,7 +148,7 @@ test('after "Shut out a lost device", the old link says so, and its edits come a
   let ben = await visit(bookmark);
   await expectBoard(ben, 'Saved on the server', ['hotel']);
   await ring.closeTab(ben);
-  await choose(ann.page, 'Shut out a lost device', 'Shut them out');
+  await choose(ann.page, 'Revoke a lost device’s access', 'Revoke access');
   await expect(ann.page.getByRole('dialog')).toContainText('The old invitation no longer works');
   await expect(ann.page.getByRole('textbox', { name: 'Invitation' })).toHaveValue(
     await ann.page.evaluate(() => location.href),

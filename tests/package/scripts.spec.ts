@@ -69,7 +69,7 @@ test('a process ends after it has closed its stores, and after failed openings',
 
 test('a process that exits with data in memory says so', { tag: '@ci' }, async ({ folder, server }) => {
   const script = `await (await openStore('${server}/#/r/kitchen', { codec })).put('list', ['tea']); process.exit();`;
-  expect((await evaluate(folder, script)).stderr).toContain('the process ends with an open store');
+  expect((await evaluate(folder, script)).stderr).toContain('the process is exiting with an open store');
 });
 
 test('a folder is one member, which only one store has at a time', { tag: '@ci' }, async ({ folder, server }) => {

@@ -38,7 +38,7 @@ test('[SEC-21] [SEC-22] [SEC-29] the menu shows an unknown outcome, and offers d
         if (String(data).includes('"sealed"')) this.close();
       };
     });
-    await choose(ada.page, 'Shut out a lost device', 'Shut them out');
+    await choose(ada.page, 'Revoke a lost device’s access', 'Revoke access');
     await expect(ada.dialog).toContainText('may still have access', slow);
     const link = await ada.dialog.getByRole('textbox').inputValue();
     expect(await misfitsOf(ada.page)).toEqual([]);
@@ -54,7 +54,7 @@ test('[SEC-21] [SEC-22] [SEC-29] the menu shows an unknown outcome, and offers d
     await using served = await packedCommand().serve(['--static', site]);
     const ada = await visit(served.url);
     const old = ada.page.url();
-    await choose(ada.page, 'Shut out a lost device', 'Shut them out');
+    await choose(ada.page, 'Revoke a lost device’s access', 'Revoke access');
     await expect(ada.dialog).toContainText('no longer works', slow);
     await press(ada.page, 'Close');
     const [untold, cleo] = [await visit(old), await visit(old)];

@@ -57,7 +57,7 @@ test('a whole deployment gets a line for each part, with TURN by UDP, TCP and TL
   const { code, text } = await command([`${url}/#/r/~kitchen?s=SECRET`], { NODE_EXTRA_CA_CERTS: turn.certificate });
   expect(text.trimEnd().split('\n')).toEqual([
     `ok    page       ${url}/ is served`,
-    `ok    WebSocket  ${url.replace('http', 'ws')}/ is reached`,
+    `ok    WebSocket  ${url.replace('http', 'ws')}/ is reachable`,
     `ok    origin     pages of ${url} may connect`,
     expect.stringMatching(/^ok {4}STUN {7}stun:127.0.0.1:\d+ sees this machine as 127.0.0.1$/),
     ...turn.byAllTransports.urls.map((each) => `ok    TURN       ${each} relays at 127.0.0.1`),
@@ -95,13 +95,13 @@ test('a page from elsewhere is told which origin to allow', async () => {
 test('a 403 may come from a proxy, so the WebSocket does not count as reached', async () => {
   const lines = await linesOf(await plainServer(200), await plainServer(403));
   expect(failures(lines)).toEqual([expect.stringContaining('a proxy or firewall may block WebSockets')]);
-  expect(lines.join()).not.toContain('is reached');
+  expect(lines.join()).not.toContain('is reachable');
 });
 
 test.each([
-  [200, ['let the proxy pass on the Upgrade header']],
-  [404, ['serve the page with', 'opens no WebSocket']],
-  [502, ['the proxy does not reach the server', 'the proxy does not reach the server']],
+  [200, ['make the proxy forward the Upgrade header']],
+  [404, ['serve the page with', 'instead of opening a WebSocket']],
+  [502, ['the proxy cannot reach the server', 'the proxy cannot reach the server']],
 ])('a proxy that answers %i to everything is named with the fix', async (status, fixes) => {
   expect(failures(await linesOf(await plainServer(status)))).toEqual(fixes.map((fix) => expect.stringContaining(fix)));
 });

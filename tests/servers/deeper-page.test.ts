@@ -56,7 +56,7 @@ test.for(sites)('the check finds the server at %s of a site that %s other socket
   const site = await startSite({ [path]: await signalingPort() }, others, html);
   const texts = [];
   for await (const { text } of check(new URL(`${site}/shop/lists/42`))) texts.push(text);
-  expect(texts).toContain(`${site.replace('http', 'ws')}${path} is reached`);
+  expect(texts).toContain(`${site.replace('http', 'ws')}${path} is reachable`);
 });
 
 const besidePage = '<meta name="tabring-signaling" content="./">';

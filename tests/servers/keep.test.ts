@@ -96,7 +96,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
       await once(shell, 'exit');
       await using tab = await openTab(link);
       await tab.put('list', ['tea']);
-      await expect.poll(status, patience).toMatch(/runs .*1 key,/);
+      await expect.poll(status, patience).toMatch(/is running .*1 key,/);
     } finally {
       process.kill(pid, 'SIGKILL');
     }
@@ -115,7 +115,7 @@ describe('a kept node', { timeout: 180_000 }, () => {
     await second.logs('tabring keeper-link');
     await expect.poll(() => tab.view().links.some(({ state }) => state === 'open'), patience).toBe(true);
     const fresh = linkWith(await tab.rotate());
-    await second.logs('this node has followed');
+    await second.logs('this node now uses the new one');
     await tab.close();
     expect(await tabring('export', fresh)).toContain('a surprise party');
     await second.stop();
@@ -156,10 +156,10 @@ describe('a kept node', { timeout: 180_000 }, () => {
     const third = await keep(fresh);
     await third.logs('has taken over');
     expect((await tab.get('only here')).values).toEqual([1]);
-    expect(await status()).toMatch(/^kitchen runs [^\n]*\n( .*\n)*exit 0$/);
+    expect(await status()).toMatch(/^kitchen is running [^\n]*\n( .*\n)*exit 0$/);
     await third.stop();
     const fourth = await keep(old);
-    await fourth.logs('this node has followed');
+    await fourth.logs('this node now uses the new one');
     await fourth.stop();
     expect(await databases()).toHaveLength(1);
   });

@@ -233,7 +233,7 @@ describe('backups', { timeout: 180_000 }, () => {
     copy(image, data);
     await using second = await serve();
     await saveWith(second, old, 'poison');
-    expect(await run('backup', backup)).toMatch(/lacks data of its previous backup.*tabring restore.*exit 0$/s);
+    expect(await run('backup', backup)).toMatch(/lacks some data from its previous backup.*tabring restore.*exit 0$/s);
     expect(await run('restore', backup, '--room', '~kitchen')).toMatch(/Restored 1 room.*exit 0$/s);
     const { names } = sealingOf({ secret: old, room: '~kitchen' });
     expect(keysIn(data)).toEqual(['early', 'late'].map((key) => names.stored(key)).sort());
@@ -243,7 +243,7 @@ describe('backups', { timeout: 180_000 }, () => {
     const recovered = current.replace('sealed.C', 'sealed.A').slice(0, -43);
     expect((await run('invitation', link, '--old', old)).split('\n')).toEqual([
       recovered,
-      expect.stringContaining('reads what the old invitation could'),
+      expect.stringContaining('reads the same values as the old one'),
       'exit 0',
     ]);
     expect(await run('invitation', link, '--old', current)).toBe(`${current}\nexit 0`);
@@ -254,7 +254,7 @@ describe('backups', { timeout: 180_000 }, () => {
     copy(image, data);
     await using third = await serve();
     await revoke(third);
-    expect(await run('restore', backup)).toMatch(/stays apart.*exit 0$/s);
+    expect(await run('restore', backup)).toMatch(/is not merged with.*exit 0$/s);
     expect(
       filesIn(data, '.sqlite')
         .map((path) => fs.readFileSync(path).includes(names.stored('late')))
@@ -341,7 +341,7 @@ describe('backups', { timeout: 180_000 }, () => {
     expect(await run('backup', backup)).toMatch(/1 failed.*is damaged.*exit 1$/s);
     await using second = await serve();
     await visit(second, 'kitchen');
-    expect(await run('backup', backup)).toMatch(/lacks data of its previous backup.*exit 0$/s);
+    expect(await run('backup', backup)).toMatch(/lacks some data from its previous backup.*exit 0$/s);
     expect(await run('restore', backup)).toMatch(/exit 0$/);
     expect(keysIn(data)).toEqual(many);
 
@@ -425,9 +425,9 @@ describe('a failing disk', { timeout: 180_000 }, () => {
   test('the status tells a keeper that cannot write its report from a killed one', async () => {
     fs.mkdirSync(join(data, 'keeper.report.new'), { recursive: true });
     await using server = await serve();
-    expect(await run('status')).toMatch(/The keeper runs: .*no recent report.*exit 1$/s);
+    expect(await run('status')).toMatch(/The keeper is running: .*no recent report.*exit 1$/s);
     await server.stop('SIGKILL');
-    expect(await run('status')).toMatch(/^The keeper does not run: .*\nexit 1$/);
+    expect(await run('status')).toMatch(/^The keeper is not running: .*\nexit 1$/);
   });
 
   test.each([
@@ -437,7 +437,7 @@ describe('a failing disk', { timeout: 180_000 }, () => {
     await using server = await serve();
     await visit(server, 'kitchen', 'tea');
     await server.stop(signal);
-    await expect.poll(() => run('status'), patience).toContain('does not run');
+    await expect.poll(() => run('status'), patience).toContain('is not running');
     expect((await run('status')).includes('did not stop cleanly')).toBe(doubts);
   });
 
@@ -491,7 +491,7 @@ describe('a failing disk', { timeout: 180_000 }, () => {
       expect((await tab.put('milk', 1)).kept).not.toBe(true);
       expect(await health()).toMatch(/^keeper: its disk is full/);
       const status = await run('status');
-      expect(status).toMatch(/The keeper runs.*its disk is full.*exit 1$/s);
+      expect(status).toMatch(/The keeper is running.*its disk is full.*exit 1$/s);
       expect(status).not.toMatch('this tab');
       expect(await tabring.run('check', second.url)).toMatch(/FAIL +keeper +its disk is full/);
       expect(await run('backup', backup)).toMatch(/exit 0$/);

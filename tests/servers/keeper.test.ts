@@ -97,7 +97,9 @@ describe('the keeper', { timeout: 180_000 }, () => {
     await fresh.keep();
 
     const status = await tabring.run('status', '--data', data);
-    expect(status).toMatch(/^The keeper runs .*1 room,.*\n\w{16} \.\.\/\.\.\/kitchen\\u000a \(app shop\): .*\nexit 0$/);
+    expect(status).toMatch(
+      /^The keeper is running .*1 room,.*\n\w{16} \.\.\/\.\.\/kitchen\\u000a \(app shop\): .*\nexit 0$/,
+    );
     const metrics = await (await fetch(`${second.url}/metrics`)).text();
     expect(first.log + second.log + metrics + status).not.toContain(place.secret);
     expect(first.log + second.log + metrics).not.toContain('kitchen');
@@ -107,7 +109,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
       if (!name.endsWith('.new')) expect((await stat(join(data, name))).mode & 0o077, name).toBe(0);
     }
     expect(await second.stop('SIGTERM')).toBe(0);
-    expect(await tabring.run('status', '--data', data)).toMatch(/does not run.*asleep, 1,100 keys.*exit 1$/s);
+    expect(await tabring.run('status', '--data', data)).toMatch(/is not running.*asleep, 1,100 keys.*exit 1$/s);
   });
 
   test('[STO-4] opens the folder of 1.0.0, and keeps further edits in it', async () => {
@@ -401,7 +403,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
     await mkdir(join(data, 'page'));
     await writeFile(join(data, 'page/index.html'), '<!doctype html>');
     const said = await tabring.run('serve', '--static', join(data, 'page'), '--keep', join(data, 'page/kept'));
-    expect(said).toMatch(/within the page.*exit 1$/s);
+    expect(said).toMatch(/inside the page.*exit 1$/s);
   });
 });
 

@@ -62,7 +62,7 @@ test('a node links to two others through one UDP port, and warns once of each ad
   expect(await isTaken(port)).toBe(true);
   expect(warn.mock.calls).toEqual([
     [expect.stringContaining('stun:[::1]:3478')],
-    [expect.stringContaining('only by UDP')],
+    [expect.stringContaining('only over UDP')],
   ]);
 });
 

@@ -61,7 +61,7 @@ const room = { room: 'kitchen', signaling: 'ws://127.0.0.1:1' };
 
 test.each([
   [[], /first argument must be an invitation link/],
-  [['kitchen'], /no link to a room/],
+  [['kitchen'], /not a link to a room/],
   [[{ room: 'kitchen' }], /signaling must be the address/],
   [[{ ...room, signaling: false }], /signaling must be the address/],
   [[{ ...room, signaling: 'ftp://127.0.0.1' }], /signaling must be the address/],

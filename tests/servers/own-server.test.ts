@@ -231,7 +231,7 @@ test('a script that must not be alone opens a new kept room, and its errors name
     await using writer = await open('shed');
     await (await openCollection(writer, 'list/')).set('tea', { done: false });
   }
-  await expect(open('barn')).rejects.toThrow('as many kept rooms as it may');
+  await expect(open('barn')).rejects.toThrow('reached its limit of kept rooms');
   const script = await open('shed');
   const list = await openCollection(script, 'list/');
   expect(list.get('tea')).toEqual({ done: false });

@@ -261,7 +261,7 @@ test.each(['used-up writes', 'a wrong setting'])(
     await workerd.useUp('rows written');
     await workerd.bind(fault === 'used-up writes' ? due : { TABRING_KEEPER_UNUSED_DAYS: 'soon' });
     await workerd.abort();
-    await expect.poll(() => workerd.log.split('The alarm of a room has failed').length, patience).toBeGreaterThan(8);
+    await expect.poll(() => workerd.log.split("A room's alarm failed").length, patience).toBeGreaterThan(8);
 
     await workerd.bind(due);
     await workerd.abort();

@@ -123,7 +123,7 @@ describe('against a Worker', () => {
     await using open = await openTab(workerd, place);
     await open.put('later', 'later');
     await open.keep();
-    expect(await succeed(workerd, 'backup', backup)).toContain('lacks data of its previous backup');
+    expect(await succeed(workerd, 'backup', backup)).toContain('lacks some data from its previous backup');
     await succeed(workerd, 'restore', backup);
     await open.put('open', 'open');
     await open.keep();

@@ -48,7 +48,7 @@ export const english = {
   needsLogin: 'You may need to log in again. Your changes stay on this device and will sync afterwards.',
   loginOrMove: 'If you are redirected to a new URL, come back for the invitation and a backup, then open both there.',
   logIn: 'Log in',
-  copiedProfile: 'Another device has a copy of this browser’s data. Finish your input, then reload to sync again.',
+  copiedProfile: 'Another device has a copy of this browser’s data. Finish typing, then reload to sync again.',
   notLetIn:
     'The server or your network refuses the connection. You can keep working. If this continues, try another network or contact the operator.',
   tryAgain: 'Try again',
@@ -128,9 +128,9 @@ export const english = {
   backup: 'Save a backup',
   backupSaved: 'The backup is in your downloads. It is not encrypted.',
   backupPartial: 'Data that is currently unreachable may be missing.',
-  shutOut: 'Shut out a lost device',
+  shutOut: 'Revoke a lost device’s access',
   shutOutQuestion: 'Revoke access for all other devices? They will need the new invitation to rejoin.',
-  shutOutYes: 'Shut them out',
+  shutOutYes: 'Revoke access',
   shutOutDone:
     'The old invitation no longer works. Keep a copy of this one: without it, later changes may be lost for good. Send it to the remaining members, using a channel the lost device cannot read.',
   unconfirmedNote: 'This will be the new invitation. Keep a copy, since no other device has it.',
@@ -232,7 +232,7 @@ export const english = {
   restoreAdded: 'These were added since. They stay unless you mark them for removal.',
   restoreNotInFile: 'These are in the room, but not in this file. They stay unless you mark them for removal.',
   restoreMarkAll: 'Mark all for removal',
-  restoreMarkTexts: 'Mark the {count} texts of items',
+  restoreMarkTexts: 'Mark the {count} texts that belong to items',
   restoreEmpties:
     'A text is emptied only if you mark the text itself. It takes up space until it is deleted permanently in the app.',
   restoreRemoves: 'Anything you remove is deleted for everyone. To keep a copy, save a backup first.',

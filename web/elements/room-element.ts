@@ -50,7 +50,9 @@ export abstract class RoomElement extends LitElement implements RoomProperties {
   protected listenAgain(): void {
     const { store } = this;
     if (store && typeof store.view !== 'function')
-      throw new TypeError(`<${this.localName}>: "store" is no store: set it to the result of \`await openStore(…)\``);
+      throw new TypeError(
+        `<${this.localName}>: "store" is not a store: set it to the result of \`await openStore(…)\``,
+      );
     this.#listening?.abort();
     this.#listening = new AbortController();
     if (!this.isConnected) return;

@@ -124,7 +124,10 @@ export class RoomMenu extends RoomElement implements RoomMenuElement, PageMenu {
 
   /** Also opens the dialog, so the user sees the result of an action that has outlasted it. */
   async #show(view: View, error?: unknown): Promise<void> {
-    if (!this.name) throw new TypeError('<tabring-room-menu> needs the attribute "name": that of `pageInvitation`');
+    if (!this.name)
+      throw new TypeError(
+        '<tabring-room-menu> needs the attribute "name": use the name that you pass to `pageInvitation`',
+      );
     this.#view = view;
     this.#outcome = { error };
     this.refresh();

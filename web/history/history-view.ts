@@ -115,7 +115,7 @@ class HistoryView extends LitElement {
         )}
       </ol>
       ${end < found.length ? html`<button class="plain compact more" @click=${this.#showLatest}>${msg(str`Show the latest (${found.length - end} more)`)}</button>` : nothing}
-      ${!sought && shown.some(hasUncertainEdge) ? html`<p class="note">${msg('A dashed line is uncertain: that version came by sync, without its context.')}</p>` : nothing}`;
+      ${!sought && shown.some(hasUncertainEdge) ? html`<p class="note">${msg('A dashed line is uncertain: that version arrived through sync, without its context.')}</p>` : nothing}`;
   }
 
   readonly #isPicked = (node: GraphNode): boolean => node.kind === 'version' && node.version.number === this.picked;
@@ -209,7 +209,7 @@ class HistoryView extends LitElement {
     const clock = clockOf(node, writers);
     return html`<div class="details" data-testid="version-details">
       <p>${edgesText(node)} ${changes && !changes.isOwn ? msg('Other writes may have made the changes below.') : ''}
-        ${changes && changes.added.length + changes.dropped.length === 0 ? msg('It added and dropped nothing.') : ''}
+        ${changes && changes.added.length + changes.dropped.length === 0 ? msg('It neither added nor dropped anything.') : ''}
         ${changes?.dropped.some(({ doubtful }) => doubtful.length > 0) ? msg('This tab cannot tell whether another write had removed the parts with a question mark.') : ''}
         ${version.deletedBy?.[1] && writers.of(version).slot === undefined ? msg('This tab did not see the delete itself, and the clock does not say which of these writers made it.') : ''}</p>
       <dl>

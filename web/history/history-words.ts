@@ -82,7 +82,7 @@ export const gapText = ({ missed }: GapNode): string => msg(str`${count(countOf(
 /** The edges of a version as a sentence. */
 export function edgesText(node: VersionNode): string {
   const [first] = node.edges;
-  if (!first) return node.isCertain ? msg('It replaced no version.') : msg('What it replaced is not known.');
+  if (!first) return node.isCertain ? msg('It replaced no version.') : msg('This tab does not know what it replaced.');
   const parents = listed(parentsOf(node).map(labelOf), 10);
   if (first.to.kind === 'gap') {
     const missed = count(countOf(first.to.missed), 'write');

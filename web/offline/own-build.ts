@@ -56,7 +56,7 @@ async function downloaded(file: BuiltFile, first: Response): Promise<Response> {
   const response = (await verified(file, first)) ?? (await verified({ ...file, editable }, await askAgain()));
   if (response !== undefined) return response;
   throw new Error(
-    `[tabring] the server's ${file.url} is not the file of the build, so the build is not installed. If no upload is under way, run "tabring check".`,
+    `[tabring] the server's ${file.url} differs from the built file, so the build is not installed. If no upload is in progress, run "tabring check".`,
   );
 }
 

@@ -32,7 +32,7 @@ test('before an absent node is removed, the preview names the keys of which it m
 test('before a node is killed, the preview names the keys that lack an owner, and those that only it has', () => {
   const kill = { kind: 'kill', node: second } as const;
   const [moves, ...warnings] = told(kill, 'up', 'up', 'up', 'up');
-  expect(moves).toMatch(/^No key moves. 75% of all keys lack an owner meanwhile:/);
+  expect(moves).toMatch(/^No key moves. While that tab is away, 75% of all keys lack an owner,/);
   expect(warnings).toEqual([]);
   expect(told(kill, 'up', 'up', 'unreachable', 'unreachable', 'up').at(-1)).toBe(
     '! 18% of all keys cannot be read meanwhile: only b has them.',

@@ -56,7 +56,9 @@ function moves(before: Keepers, after: Keepers, names: Names): Effect {
 function killed(view: NodeView, node: NodeId, names: Names): Effect[] {
   const owned = share(partWhere(view.ring.primaries, (nodes) => nodes.includes(node)));
   const found = says(
-    msg(str`No key moves. ${owned} of all keys lack an owner meanwhile: other tabs hold its changes until it is back.`),
+    msg(
+      str`No key moves. While that tab is away, ${owned} of all keys lack an owner, and other tabs hold their changes for it.`,
+    ),
   );
   const alone = onlyOf(view, node);
   if (alone === 0) return [found];

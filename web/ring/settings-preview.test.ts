@@ -54,7 +54,7 @@ describe('the preview of a change of settings', () => {
 
   test('[PUT-4] with fewer members than copies, each member stores all keys', () => {
     expect(effects(up(3), { n: 5, w: 5 })).toEqual([
-      '3 → 5 copies: nothing moves now, because each of 3 tabs stores all keys. That takes 5 tabs.',
+      '3 → 5 copies: nothing moves now, because each of 3 tabs stores all keys. That needs 5 tabs.',
       'A save waits for 3 tabs: with 3 tabs, none may be away.',
       'A read waits for 2 answers: with 3 tabs, one may be away.',
     ]);
@@ -115,6 +115,6 @@ describe('the preview of a change of settings', () => {
     Object.assign(view.ring.config, { r: 1, removeAfterMs: 60_000 });
     const { copies, forgetting } = preview(view, nameMembers(view.members), { r: 2, removeAfterMs: 0 });
     expect(copies.at(-1)?.text).toContain('finds the latest save, unless owners are away');
-    expect(forgetting.at(-1)?.text).toContain('The room’s use decides');
+    expect(forgetting.at(-1)?.text).toContain('The room’s activity decides');
   });
 });

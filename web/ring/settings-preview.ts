@@ -87,7 +87,7 @@ function moved(from: number, to: number, members: number, noun: Noun): string {
   const before = Math.min(from, members);
   const after = Math.min(to, members);
   const changes = `${from} → ${count(to, 'copy')}`;
-  const missing = after < to ? ` ${msg(str`That takes ${to} tabs.`)}` : '';
+  const missing = after < to ? ` ${msg(str`That needs ${to} tabs.`)}` : '';
   if (before === after)
     return `${changes}: ${msg(str`nothing moves now, because each of ${count(members, noun)} stores all keys.`)}${missing}`;
   const what =
@@ -231,7 +231,7 @@ function removal({ view, names, now, next, changes }: Asked): Effect[] {
     const text =
       next.outAfterMs === 0
         ? msg(str`Absent tabs are no longer removed, not even after ${before}.`)
-        : msg(str`The room’s use decides when an absent tab is removed, and no longer a fixed time of ${before}.`);
+        : msg(str`The room’s activity decides when an absent tab is removed, instead of a fixed time of ${before}.`);
     return [says(text)];
   }
   const found = [

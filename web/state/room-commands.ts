@@ -90,7 +90,7 @@ export class RoomCommands<C extends Command> {
         isFirst = false;
       }
     } catch (error) {
-      if (!this.#closing.signal.aborted) console.warn('What other tabs ask of the room is no longer heard.', error);
+      if (!this.#closing.signal.aborted) console.warn('This tab no longer receives the commands of other tabs.', error);
     }
   }
 }

@@ -40,7 +40,7 @@ const summaries = (sentence: string): Readonly<Record<string, string>> => ({
   ValueTooLargeError: msg('That is too large.'),
   DecodeError: msg('The stored value cannot be read.'),
   SiblingsTooLargeError: msg('There are too many versions to read them at once.'),
-  UnsupportedError: msg('This browser lacks a feature.'),
+  UnsupportedError: msg('This browser lacks a required feature.'),
   MemberError: msg('This tab is not a member of the ring.'),
 });
 

@@ -43,4 +43,4 @@
     - button "Ask the browser to keep it"
 - contentinfo:
   - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.
-- status: "Alarm: This tab’s data was deleted. Somebody, or the browser, has deleted what this tab had stored. It goes on with an empty database, and gets again what other tabs have: look whether anything is missing that only this browser had."
+- status: "Alarm: This tab’s data was deleted. This tab’s stored data was deleted, by a user or by the browser. The tab continues with an empty database, and recovers the data that other tabs have. Check whether any data that was only in this browser is missing."

@@ -15,15 +15,15 @@
     - text: 3 of 5 tabs connected · Tapir 41 and Koala 83 out of reach 2 alarms
     - 'heading "Alarm: Changes are waiting for absent tabs began …" [level=2]'
     - paragraph:
-      - text: 7 writes are kept here for nodes that have been away for long (
+      - text: This node holds 7 writes for nodes that have been away for a long time (
       - link "Tapir 41":
         - /url: "#/r/gallery/ring?node=fixtureccccc"
       - text: ","
       - link "Koala 83":
         - /url: "#/r/gallery/ring?node=fixtureddddd"
-      - text: "), and too few of the other owners are within reach to take them over: open those nodes’ tabs, or remove the nodes that are gone for good."
+      - text: "), and too few other owners are reachable: open those nodes’ tabs, or remove the nodes that are gone for good."
     - 'heading "Alarm: This tab was away for a long time began …" [level=2]'
-    - paragraph: This tab had no contact with other members for a very long time. Its changes are kept, and old deletions hold unless the room has lost its record of them. If a deleted value is back, delete it again.
+    - paragraph: This tab had no contact with other members for a very long time. Its changes are kept, and old deletions still apply unless the room has lost its record of them. If a deleted value reappears, delete it again.
     - list:
       - listitem: changes are saved
       - listitem: 7 copies held for absent tabs
@@ -72,4 +72,4 @@
       - listitem: Koala 83 last seen less than a minute ago
 - contentinfo:
   - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.
-- status: "Alarm: Changes are waiting for absent tabs. 7 writes are kept here for nodes that have been away for long (Tapir 41, Koala 83), and too few of the other owners are within reach to take them over: open those nodes’ tabs, or remove the nodes that are gone for good. Alarm: This tab was away for a long time. This tab had no contact with other members for a very long time. Its changes are kept, and old deletions hold unless the room has lost its record of them. If a deleted value is back, delete it again."
+- status: "Alarm: Changes are waiting for absent tabs. This node holds 7 writes for nodes that have been away for a long time (Tapir 41, Koala 83), and too few other owners are reachable: open those nodes’ tabs, or remove the nodes that are gone for good. Alarm: This tab was away for a long time. This tab had no contact with other members for a very long time. Its changes are kept, and old deletions still apply unless the room has lost its record of them. If a deleted value reappears, delete it again."

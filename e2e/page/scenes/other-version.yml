@@ -106,4 +106,4 @@
       - strong: €25.50
 - contentinfo:
   - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.
-- status: "Alarm: Tabs have different versions of this page. Tab fixturebbbbb has an older version of this page: reload that tab. Until then these tabs work apart, and what each saves is kept."
+- status: "Alarm: Tabs have different versions of this page. Tab fixturebbbbb has an older version of this page: reload that tab. Until then these tabs do not sync with each other, but each keeps its changes."

@@ -108,4 +108,4 @@
       - strong: €25.50
 - contentinfo:
   - paragraph: Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.
-- status: "Alarm: This page is served over plain http. This page came by plain http: anybody in this network can read and change it. Serve it by https: Tabring’s own server does so with \"npm start -- --https\"."
+- status: "Alarm: This page is served over plain http. This page was loaded over plain http, so anyone on this network can read and change it. Serve it over https. Tabring’s own server does so with \"npm start -- --https\"."

@@ -21,7 +21,7 @@ import { type Comparison, Unrestorable } from './run.ts';
 
 const damaged = () => new Unrestorable('damaged', 'the backup lacks a part of this document: open another backup');
 const needsYjs =
-  "a document that was edited since comes back only with Yjs: import 'tabring/yjs', or for the command, run `npm install yjs`";
+  "restoring an edited document requires Yjs: import 'tabring/yjs', or for the command, run `npm install yjs`";
 
 export interface DocumentTarget {
   readonly store: Pick<Store<unknown>, 'bytes' | 'view' | 'closed' | 'keys' | 'getCopy'>;

@@ -44,7 +44,7 @@ export async function restoreRoom(
   const attachments = attachmentsOf(store, 'restoreRoom');
   if (typeof backup !== 'string' && Object(backup) !== backup)
     throw new TypeError(
-      'restoreRoom: the second argument is no file: pass a File, a stream, or the lines of an export',
+      'restoreRoom: the second argument is not a file: pass a File, a stream, or the lines of an export',
     );
   checkFilter('restoreRoom', options, 'only');
   const {

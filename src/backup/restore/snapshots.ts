@@ -66,7 +66,7 @@ export async function fetchDay(
   const { reader, port } = partsOf('fetchDay', store);
   const { id } = Object(day);
   if (typeof id !== 'string')
-    throw new TypeError('fetchDay: the second argument is no day: pass an element of `await listDays(store)`');
+    throw new TypeError('fetchDay: the second argument is not a day: pass an element of `await listDays(store)`');
   const values = new Values(port);
   let total = { values: 0, bytes: 0 };
   for await (const page of reader.pages({ day: id }, signal)) {

@@ -135,7 +135,9 @@ export function haveSameValues({ key, values }: Content, { values: others }: Pre
 function editOf(line: KeyLine, present: Present): State {
   const { seen } = line.history;
   if (line.values.length + seen.length === 0)
-    throw new TypeError('it deletes what it does not name: delete the key in the room, or restore the file');
+    throw new TypeError(
+      'it marks the key as deleted, but does not say which versions: delete the key in the room, or restore the file',
+    );
   // A room may have this edit under a name without the history, as the first imports gave it. The line then keeps that name.
   const earlier = namedWith(line, '');
   const known = present.context.seen;

@@ -182,7 +182,7 @@ describe('a room’s file', () => {
   test('has only those lines refused whose bytes are no UTF-8', async () => {
     const copy = new Room();
     const file = Buffer.from('{"key":"a","value":"Käse"}\n{"key":"b","value":"tea"}', 'latin1');
-    expect(await take(copy, [file])).toEqual({ 1: expect.stringContaining('bytes that are no UTF-8') });
+    expect(await take(copy, [file])).toEqual({ 1: expect.stringContaining('bytes that are not UTF-8') });
     expect([copy.values('a'), copy.values('b')]).toEqual([[], ['"tea"']]);
   });
 

@@ -49,7 +49,7 @@ const atOnce = 128;
 const bytesAtOnce = 16_777_216;
 
 const ofOtherInvitation =
-  "it has a further value that was written with another invitation: export with a member's newest one";
+  "it has another value that was written with a different invitation: export with a member's newest one";
 
 /**
  * Exports all keys of a room, deleted ones as well, as lines of JSON that people can read and edit. The loop throws a ClosedError or the

@@ -13,9 +13,9 @@ export function checkCharacters(record: Fields): void {
   if (mark === undefined || mark === checkMark) return;
   const hasCount = /^\d+$/.test(mark);
   if (hasCount && !mayBeGarbled(record, Number(mark))) return;
-  const cause = `a program ${hasCount ? 'may have' : 'has'} garbled its characters by reading or saving it in another encoding than UTF-8`;
+  const cause = `a program ${hasCount ? 'may have' : 'has'} garbled its characters by reading or saving it in an encoding other than UTF-8`;
   throw new TypeError(
-    `${cause}: import the original file, and name it instead of piping it. If the line is right, end its "history" with ".${checkMark}" in place of ".${mark.slice(0, 20)}"`,
+    `${cause}: import the original file, and pass its name instead of piping it. If the line is right, end its "history" with ".${checkMark}" in place of ".${mark.slice(0, 20)}"`,
   );
 }
 

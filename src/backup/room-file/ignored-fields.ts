@@ -44,7 +44,7 @@ export function warningOfIgnored(): (parsed: { readonly line: number; readonly i
     for (const name of fresh) named.add(name);
     const names = textOf(fresh.map((name) => name.slice(0, 60))).slice(1, -2);
     console.warn(
-      `Warning: the import ignores ${names} in line ${line} and in any further line. It takes a line's data only from "value" (JSON), "text", or "base64" (a string).`,
+      `Warning: the import ignores ${names} in line ${line} and in any later line. It takes a line's data only from "value" (JSON), "text", or "base64" (a string).`,
     );
   };
 }

@@ -22,8 +22,8 @@ export function parseJson(json: string): unknown {
   try {
     return JSON.parse(json.replace(spareComma, '$1'));
   } catch (error) {
-    if (/^\s*\{\s*[“”„«»]/.test(json)) throw new SyntaxError('it has quotation marks of a text program: write "');
-    throw new SyntaxError(`it is no JSON: ${error instanceof Error ? error.message : String(error)}`);
+    if (/^\s*\{\s*[“”„«»]/.test(json)) throw new SyntaxError('it has curly quotation marks: use straight ones (")');
+    throw new SyntaxError(`it is not valid JSON: ${error instanceof Error ? error.message : String(error)}`);
   }
 }
 

@@ -34,7 +34,7 @@ function kindOf(line: string): { readonly kind: string; readonly words: string }
 /** `kind` is no public field. */
 export function otherFileError(firstLine: string): OtherFileError {
   const { kind, words } = kindOf(firstLine);
-  const message = `this is no export of a room, which has lines like {"key":"a","value":1}: it looks like ${words}`;
+  const message = `this is not a room export, which has lines like {"key":"a","value":1}: it looks like ${words}`;
   return Object.assign(new OtherFileError(message), { kind });
 }
 

@@ -127,9 +127,7 @@ function parseRecords({ line, text }: RecordText): ParsedLine[] {
       const whole = { ...place, content, ...(ignored.length > 0 && { ignored }) };
       if (content.isUntouched) return whole;
       if (hasLostCharacters)
-        throw new TypeError(
-          'it has bytes that are no UTF-8, or has lost characters: take the original, and save it as UTF-8',
-        );
+        throw new TypeError('it has bytes that are not UTF-8, or has lost characters: save the original as UTF-8');
       checkCharacters(Object(record));
       checkNotFlattened(content);
       checkFileRecord(content);

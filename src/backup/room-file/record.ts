@@ -63,7 +63,7 @@ function bytesIn(entry: Readonly<Record<string, unknown>>): Uint8Array {
   const { value, text, base64 } = entry;
   if (value !== undefined) return bytesOfValue(value);
   if (typeof text === 'string') return utf8Of(text);
-  if (typeof base64 !== 'string') throw new TypeError('it has no "value", and is not "deleted" either');
+  if (typeof base64 !== 'string') throw new TypeError('it has neither a "value" nor "deleted"');
   try {
     return fromBase64(base64);
   } catch {
@@ -140,7 +140,8 @@ function valuesIn(record: Readonly<Record<string, unknown>>): Uint8Array[] {
 
 /** Throws a TypeError that says what is wrong with the record. */
 export function keyLineOf(record: unknown): KeyLine {
-  if (!isRecord(record) || typeof record.key !== 'string') throw new TypeError('it has no "key" that is text');
+  if (!isRecord(record) || typeof record.key !== 'string')
+    throw new TypeError('its "key" is missing, or is not a string');
   const { key, error } = record;
   if (error !== undefined) throw new TypeError(`the key could not be read when the file was made: ${error}`);
   const values = valuesIn(record);

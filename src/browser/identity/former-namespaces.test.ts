@@ -32,7 +32,7 @@ describe('[SEC-3] the databases of a room whose secret was replaced', () => {
 
   test('are refused to an old secret if the application could not be told the new one', async () => {
     await noteNamespace(withFormer(namespaceWith(second), namespaceWith(first).prefixes), second);
-    await expect(findNamespace({ ...room, secret: first })).rejects.toThrow(/open it with the new one/);
+    await expect(findNamespace({ ...room, secret: first })).rejects.toThrow(/ask a member for the new one/);
   });
 
   test('are found by both secrets if the browser was killed before the members were told', async () => {
@@ -55,7 +55,7 @@ describe('[SEC-3] the databases of a room whose secret was replaced', () => {
     expect((await find(second)).namespace.prefixes).toEqual(
       [second, first].map((secret) => namespaceWith(secret).prefix),
     );
-    await expect(find(first)).rejects.toThrow(/open it with the new one/);
+    await expect(find(first)).rejects.toThrow(/ask a member for the new one/);
   });
 
   test('are noted on disk before any tab is told', async () => {

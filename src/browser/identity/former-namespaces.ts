@@ -29,7 +29,7 @@ import type { Notes } from './web-storage.ts';
 
 const silent = (): never => {
   throw new StorageError(
-    `the browser has not said within ${diskTimeoutMs / 1000} s where this room is stored: restart the browser, then open this page again`,
+    `the browser did not report within ${diskTimeoutMs / 1000} s where this room is stored: restart the browser, then open this page again`,
   );
 };
 
@@ -101,8 +101,7 @@ function prefixesOfSecret(prefix: string, records: Records, databases: readonly 
   return union(same.filter(leadsOn), same);
 }
 
-const replaced = (): TypeError =>
-  new TypeError('the secret of this room was replaced: open it with the new one, which its members have');
+const replaced = (): TypeError => new TypeError('the secret of this room was replaced: ask a member for the new one');
 
 /** The namespace with the databases of this tab's node, and of all other nodes at `former`. */
 export const withFormer = (namespace: Namespace, former: readonly string[]): Namespace => ({
@@ -138,7 +137,7 @@ export async function changeRecord(prefix: string, change: RecordChange): Promis
 
 async function stored(change: Promise<void>): Promise<void> {
   await withTimeout<void>(diskTimeoutMs, change, silent).catch((cause: unknown) => {
-    const why = 'the secret was not replaced, since this browser could not store where the room’s data are';
+    const why = 'the secret was not replaced, because this browser could not record the location of the room’s data';
     throw new StorageError(`${why}: free space on this device, then try again`, { cause });
   });
 }

@@ -189,7 +189,7 @@ export async function lockNode(
   if (held === undefined) return undefined;
   try {
     // It is also empty if its last holder has left the ring for good, and has deleted the database.
-    const contents = await answered(apis.contents(database), 'what a database has (IndexedDB)');
+    const contents = await answered(apis.contents(database), 'what a database contains (IndexedDB)');
     if (contents === 'history' || contents === 'data') return { database, contents, held };
     if (contents === 'nothing')
       void apis
@@ -302,7 +302,7 @@ const whoseAreTheNodes = 'which of this tab’s nodes are free (its locks)';
 /** The browser's answer. StorageError on a timeout: if silence counted as "no such node", the tab would open without its data. */
 const answered = <T>(answer: Promise<T>, what: string): Promise<T> =>
   withTimeout(diskTimeoutMs, answer, () => {
-    const begin = `the browser has not said within ${diskTimeoutMs / 1000} s`;
+    const begin = `the browser did not report within ${diskTimeoutMs / 1000} s`;
     throw new StorageError(`${begin} ${what}: restart the browser, then open this page again`);
   });
 

@@ -14,7 +14,7 @@ interface Connection {
 
 function giveUp(opening: Promise<Connection>): never {
   opening.then((database) => database.close()).catch(() => undefined);
-  throw new BlockedError('another tab holds up this database: close the other tabs of this page');
+  throw new BlockedError('another tab is blocking this database: close the other tabs of this page');
 }
 
 /** A tab may be frozen while it makes a shared database. The browser does not list that one, unlike one that is only slow. */

@@ -250,5 +250,5 @@ const askForKeys = (transaction: IDBTransaction): IDBRequest[] =>
   ['entries', 'spares'].map((store) => transaction.objectStore(store).getAllKeys());
 
 export function gone(): never {
-  throw new Error('records of the database have vanished while they were read');
+  throw new Error('records vanished from the database while it was being read');
 }

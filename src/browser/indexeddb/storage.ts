@@ -321,7 +321,8 @@ const freeSpace = 'free space on this device, then reload this page';
 
 const newer = 'the database was written by a newer version of this page: reload this page to get that version';
 
-const forbidden = 'this browser lets the page store nothing: allow cookies and site data, or leave the private window';
+const forbidden =
+  'this browser does not let the page store data: allow cookies and site data, or leave the private window';
 
 const notOpen = (): DOMException => new DOMException('the database is not open', 'InvalidStateError');
 

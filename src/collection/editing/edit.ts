@@ -95,13 +95,15 @@ const describeField = (id: string, field: string): string =>
 export function numberIn(id: string, field: string, value: unknown = 0): number {
   if (typeof value === 'number') return value;
   throw new TypeError(
-    `${describeField(id, field)} is no number, so it cannot be incremented: patch it with a number first`,
+    `${describeField(id, field)} is not a number, so it cannot be incremented: patch it with a number first`,
   );
 }
 
 export function arrayIn(id: string, field: string, value: unknown = []): unknown[] {
   if (Array.isArray(value)) return value;
-  throw new TypeError(`${describeField(id, field)} is no array, so it has no elements: patch it with an array first`);
+  throw new TypeError(
+    `${describeField(id, field)} is not an array, so it has no elements: patch it with an array first`,
+  );
 }
 
 /** An edit is applied several times on its way. Equal results would then be compared element by element, and identical ones are not. */

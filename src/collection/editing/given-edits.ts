@@ -37,7 +37,7 @@ export function withOptions(edit: Edit, options: unknown): Edit {
 
 export function setOf(item: unknown, options?: unknown): Edit & { kind: 'set' } {
   const edit = { kind: 'set', fields: givenFields('set', item) } as const;
-  const base = optionIn('set', options, 'base', 'the item from which this one was made');
+  const base = optionIn('set', options, 'base', 'the item that this one was edited from');
   if (base === undefined) return edit;
   // The schema's output may have dates.
   return { ...edit, base: givenFields('set, option base', isRecord(base) ? JSON.parse(JSON.stringify(base)) : base) };

@@ -19,13 +19,13 @@ export const bytesOf = (fields: Fields | undefined): number =>
 const countOf = (fields: Fields | undefined): number => Object.keys(fields ?? {}).length;
 
 const tooDeep = (): ValueTooLargeError =>
-  new ValueTooLargeError(`an item has at most ${limits.depth} levels of objects and arrays: flatten it`);
+  new ValueTooLargeError(`an item can have at most ${limits.depth} levels of objects and arrays: flatten it`);
 
 const tooLarge = (bytes: number | string): ValueTooLargeError =>
-  new ValueTooLargeError(`an item has at most ${limits.itemBytes} bytes of JSON, not ${bytes}: split it`);
+  new ValueTooLargeError(`an item can have at most ${limits.itemBytes} bytes of JSON, not ${bytes}: split it`);
 
 const tooManyFields = (count: number): ValueTooLargeError =>
-  new ValueTooLargeError(`an item has at most ${limits.fields} fields, not ${count}: make items of them`);
+  new ValueTooLargeError(`an item can have at most ${limits.fields} fields, not ${count}: split it into several items`);
 
 /** For the arguments of an edit. Up to the size of a value, they may be those of an item that is above the limits already. */
 export const givenBounds: JsonBounds = {

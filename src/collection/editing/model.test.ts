@@ -283,7 +283,7 @@ test('an edit above a limit is refused at once', () => {
   const deep = JSON.parse(`${'['.repeat(limits.depth)}${']'.repeat(limits.depth)}`);
   for (const fields of [many, { deep }, { title: 'ü'.repeat(limits.itemBytes / 2) }])
     expect(() => a.begin(patch(fields))).toThrow(ValueTooLargeError);
-  expect(() => a.begin(increment('title'))).toThrow('is no number');
+  expect(() => a.begin(increment('title'))).toThrow('is not a number');
   expect([a.item, a.model.pending]).toEqual([tea, 0]);
 
   for (let at = 1; at < limits.items; at++) a.model.edit(`item ${at}`, set({}), '');

@@ -234,10 +234,12 @@ export class CollectionModel<Ticket> {
       edit.creates && before ? this.reader.read(this.rehearse(id, edit)).fields : this.#edited(id, before, edit);
     if (fields === undefined) return undefined;
     if (before === undefined && this.#items.size >= limits.items)
-      throw new OverloadedError(`a collection has at most ${limits.items} items: delete some, or use several prefixes`);
+      throw new OverloadedError(
+        `a collection can have at most ${limits.items} items: delete some, or use several prefixes`,
+      );
     if (!this.#sizes.admit(id, checkedSizeOf(before, edit, fields)))
       throw new OverloadedError(
-        `a collection has at most ${limits.bytes} bytes of JSON: delete items, or keep large values in plain keys`,
+        `a collection can have at most ${limits.bytes} bytes of JSON: delete items, or keep large values in plain keys`,
       );
     return fields;
   }
@@ -548,5 +550,7 @@ function isSavedIn({ texts, dots }: Omit<StoredItem, 'context'>, flight: Flight<
 /** Throws an OverloadedError if no further edit may begin beside so many. */
 export function checkPending(pending: number): void {
   if (pending >= limits.pendingEdits)
-    throw new OverloadedError(`${limits.pendingEdits} edits of this collection have no receipt yet: await some`);
+    throw new OverloadedError(
+      `${limits.pendingEdits} edits of this collection have no receipt yet: await some of them`,
+    );
 }

@@ -62,7 +62,7 @@ test('[COLL-15] a set is a plain array, and merges with a patch of it', () => {
   meet(a.edit(add('new'), add({ a: 2, b: 1 })), b.edit(patch({ tags: ['patched'] })));
   const { tags } = JSON.parse(a.edit(patch({ title: 'tea' })).texts.join());
   expect(tags).toEqual(['patched', 'new', { a: 2, b: 1 }]);
-  expect(() => a.begin({ kind: 'add', field: 'title', value: 1 })).toThrow('is no array');
+  expect(() => a.begin({ kind: 'add', field: 'title', value: 1 })).toThrow('is not an array');
 });
 
 test('[COLL-9] an array remembers only its last removals', () => {

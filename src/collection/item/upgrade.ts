@@ -32,7 +32,7 @@ export type Migrate = (item: Record<string, unknown>) => unknown;
 function run(migrate: Migrate, fields: Fields): Fields {
   const result = migrate(JSON.parse(JSON.stringify(fields)));
   if (!isRecord(result) || result instanceof Promise)
-    throw new TypeError('migrate must return the item, and no promise');
+    throw new TypeError('migrate must return the item, not a promise');
   const members = Object.entries(result).map(([name, value]) => [
     name,
     value === undefined ? fieldOf(fields, name) : value,

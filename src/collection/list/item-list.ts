@@ -107,6 +107,6 @@ export class ItemList<T> {
 
 const unreadable = (id: string): Checked<never> => ({
   error: new InvalidItemError(id, [
-    { message: 'its value is no JSON object, is nested too deeply, or does not decrypt', path: [] },
+    { message: 'its value is not a JSON object, is nested too deeply, or does not decrypt', path: [] },
   ]),
 });

@@ -39,7 +39,7 @@ export function* withDefaults(
     const hasTimes = times.every(({ path }) => memberAt(candidate, path) !== undefined);
     if (hasTimes && (yield* readsAs(candidate, item))) return { fields: candidate, item };
   }
-  const message = 'the schema gives another value each time, which cannot be stored; pass the value with the edit';
+  const message = 'the schema gives a different value each time, which cannot be stored; pass the value with the edit';
   const { path = [] } = gaps.find((gap) => memberAt(filled, gap.path) === undefined) ?? {};
   throw new InvalidItemError(id, [{ message, path }], fields);
 }

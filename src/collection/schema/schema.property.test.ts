@@ -89,7 +89,7 @@ test.each(schemas)('with %s, an accepted edit leaves a valid item, which all tab
         accepted += 1;
       } catch (error) {
         expect(error).toBeInstanceOf(InvalidItemError);
-        expect(String(error)).not.toContain('another value each time');
+        expect(String(error)).not.toContain('a different value each time');
       }
       expect([page.shown, other.hear(page).shown]).toEqual([expected, page.shown]);
     }
@@ -109,7 +109,7 @@ test.each(schemas)('with %s, an edit of a field that the schema ignores is refus
 
 test('a value that differs each time and cannot be stored is refused', () => {
   for (const made of [z.date().default(() => new Date()), z.number().transform(double).prefault(next)])
-    expect(() => new Page(1, z.object({ made })).call(set({}))).toThrow('made: the schema gives another value');
+    expect(() => new Page(1, z.object({ made })).call(set({}))).toThrow('made: the schema gives a different value');
 });
 
 test('an increment is refused if it leaves the bounds, or if rounding swallows it', () => {

@@ -56,7 +56,7 @@ test('[COLL-41] an item stays if the other version comes between an edit and its
 test('[COLL-41] an edit applies to the merge, and its refusal speaks of the edit', () => {
   expect(oversold().call(increment('stock', 5)).shown).toEqual({ ...cola, name: 'renamed', stock: 4 });
   expect(oversold().call(patch({ stock: 0 })).shown).toEqual({ ...cola, name: 'renamed', stock: 0 });
-  expect(() => oversold().call(sale)).toThrow(/^the edit was refused.*stock.*was so before/);
+  expect(() => oversold().call(sale)).toThrow(/^the edit was refused.*stock.*was already invalid/);
   expect(() => twoPages()[0].call(sale, sale)).toThrow(/^the edit was refused.*stock.*pass other values$/);
 });
 

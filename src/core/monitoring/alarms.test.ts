@@ -29,7 +29,7 @@ describe('the node’s alarms', () => {
     const alarms = new Alarms();
     alarms.update(1, { ...calm, isAlone: true });
     expect(codes(alarms)).toEqual(['isolated']);
-    expect(alarms.raised[0]?.message).toContain('writes are kept here and handed over when others are within reach');
+    expect(alarms.raised[0]?.message).toContain('writes are kept here and handed over when other nodes are reachable');
     alarms.update(2, { ...calm, isAlone: true, isLeaving: true });
     expect(alarms.raised[0]?.message).not.toContain('writes are kept here');
     alarms.update(2, calm);
@@ -39,7 +39,9 @@ describe('the node’s alarms', () => {
   test('old hints that no node can take over are an alarm that names their owners', () => {
     const alarms = new Alarms();
     alarms.update(1, { ...calm, stranded: { count: 7, owners: new Set(['aaaaaaaaaaaa']) } });
-    expect(alarms.raised).toMatchObject([{ code: 'hints-old', message: expect.stringMatching(/^7 .*aaaaaaaaaaaa/) }]);
+    expect(alarms.raised).toMatchObject([
+      { code: 'hints-old', message: expect.stringMatching(/ 7 writes .*aaaaaaaaaaaa/) },
+    ]);
   });
 
   test('[RING-2] a history that fills up is an alarm that names the members it waits for', () => {

@@ -99,7 +99,7 @@ function ofKeys({ oversized }: Condition): Message[] {
   if (writers) {
     const [key, count] = writers;
     const message =
-      `Key ${JSON.stringify(key)} is written by ${count} tabs, and each of its contexts names them all: ` +
+      `Key ${JSON.stringify(key)} is written by ${count} tabs, so each of its contexts lists them all: ` +
       'spread the writes over several keys.';
     found.push({ code: 'clock-size', message });
   }
@@ -111,33 +111,33 @@ function ofRing({ isAlone, isLeaving, leaveWaitsFor, isLate, stranded, unfolded 
   if (unfolded) {
     const { length, most, waitsFor } = unfolded;
     const message =
-      `This room has ${length} membership changes on record, of at most ${most}, and they cannot be summed up ` +
+      `This room has recorded ${length} membership changes, of at most ${most}. They cannot be compacted ` +
       `until these members agree (${waitsFor.join(', ')}): reload those nodes’ tabs, or remove the nodes. ` +
       'When the record is full, no new tab becomes a member.';
     found.push({ code: 'history-long', message });
   }
   if (stranded.count > 0) {
     const message =
-      `${stranded.count} writes are kept here for nodes that have been away for long (${[...stranded.owners].join(', ')}), ` +
-      'and too few other owners are within reach: open those nodes’ tabs, or remove the nodes that are gone for good.';
+      `This node holds ${stranded.count} writes for nodes that have been away for a long time (${[...stranded.owners].join(', ')}), ` +
+      'and too few other owners are reachable: open those nodes’ tabs, or remove the nodes that are gone for good.';
     found.push({ code: 'hints-old', message });
   }
   if (isAlone) {
     const then = isLeaving
-      ? 'this node leaves the ring when others are within reach and have what it holds.'
-      : 'writes are kept here and handed over when others are within reach.';
+      ? 'this node will leave the ring once other nodes are reachable and have its data.'
+      : 'writes are kept here and handed over when other nodes are reachable.';
     found.push({ code: 'isolated', message: `No other node can be reached: ${then}` });
   }
   if (leaveWaitsFor.length > 0) {
     const message =
-      `This node leaves the ring when enough others have what it holds, and some are away (${leaveWaitsFor.join(', ')}): ` +
+      `This node will leave the ring once enough other nodes have its data, but some are away (${leaveWaitsFor.join(', ')}): ` +
       'open those nodes’ tabs, or remove the nodes that are gone for good.';
     found.push({ code: 'leave-waits', message });
   }
   if (isLate) {
     const message =
-      'This tab had no contact with other members for a very long time. Its changes are kept, and old deletions hold ' +
-      'unless the room has lost its record of them. If a deleted value is back, delete it again.';
+      'This tab had no contact with other members for a very long time. Its changes are kept, and old deletions still apply ' +
+      'unless the room has lost its record of them. If a deleted value reappears, delete it again.';
     found.push({ code: 'late-return', message });
   }
   return found;

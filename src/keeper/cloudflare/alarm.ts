@@ -19,7 +19,7 @@ export async function runAlarm(storage: ObjectStorage, work: () => Promise<void>
   try {
     await work();
   } catch (error) {
-    console.error('The alarm of a room has failed, and runs again within an hour:', error);
+    console.error("A room's alarm failed, and will run again within an hour:", error);
     await alarmWithin(storage, afterFailureMs);
   }
 }

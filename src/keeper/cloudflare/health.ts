@@ -20,11 +20,11 @@ export async function problemsOf(objects: Objects): Promise<string[]> {
 }
 
 const unknownCause =
-  "its Durable Objects cannot store: see the Worker's log, and whether a limit of the Cloudflare plan is used up";
+  "its Durable Objects cannot store data: see the Worker's log, and check whether a limit of the Cloudflare plan is used up";
 
 /** By a word of Cloudflare's error, as in "Exceeded allowed rows written in Durable Objects free tier." */
 const limits = Object.entries({
-  written: 'written rows are used up, so rooms take no writes',
+  written: 'written rows are used up, so rooms accept no writes',
   read: 'read rows are used up, so rooms do not open',
   requests: 'requests are used up, so tabs cannot connect',
   duration: 'duration is used up, so tabs cannot connect',

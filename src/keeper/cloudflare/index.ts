@@ -69,7 +69,7 @@ export function keeperOf(environment: KeeperEnvironment): WorkerKeeper {
     forget: operatorOf(objects).forget,
     async disconnect(owner) {
       if (typeof owner !== 'string')
-        throw new TypeError('disconnect: pass the owner as the hook has returned it, as a string');
+        throw new TypeError('disconnect: pass the owner as the string that the hook returned');
       for (let after: number | undefined = 0; after !== undefined;)
         after = await objects.of('account', owner).disconnect({ owner, after });
     },

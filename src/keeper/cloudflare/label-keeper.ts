@@ -159,7 +159,7 @@ export class LabelKeeper implements LabelKeeperPort, LabelCalls {
       this.#rooms.get(listing.id)?.record.secret !== listing.record.secret &&
       this.#rooms.index.intrudes(listing.record)
     )
-      throw new Error(`room ${listing.id} has got the secret of another account's room, and stays closed`);
+      throw new Error(`room ${listing.id} received the secret of another account's room, and stays closed`);
     this.#rooms.add(listing);
     await this.#rooms.open(listing.id);
   }

@@ -91,7 +91,7 @@ export class LabelRooms {
       const { name, record: kept } = this.get(id) ?? { name: '', record };
       if (!this.#host.isOwn(name)) return this.#objects.of('label', labelOf(name)).restore(backup);
       if (!isSameRoom(kept, record))
-        throw new Error('the room has got another invitation meanwhile: run the command again');
+        throw new Error("the room's invitation has changed in the meantime: run the command again");
       if (lacksSecretsOf(kept, record)) {
         const newest = joinRecords(kept, record);
         const since = doubtOf(kept, newest);

@@ -147,11 +147,11 @@ export class ObjectDisk implements RoomDisk {
     if (doubtedSince === undefined || lastUseIn(this.#sqlite) < doubtedSince) return undefined;
     if (this.#measureAside() >= asideMax * roomBytes)
       throw new Error(
-        'must set values aside, but earlier ones take too much space: empty its table "aside", and the room opens again',
+        'must set values aside, but earlier ones take too much space: to reopen the room, empty its table "aside"',
       );
     sift(this.#sqlite, doubtedSince);
     this.#measureAside();
-    return 'was open to an invitation that is revoked, and leaves out the changes of that time. Its table "aside" has their values';
+    return 'was accessible with a revoked invitation, so it leaves out the changes from that period. Its table "aside" has their values';
   }
 
   #measureAside(): number {

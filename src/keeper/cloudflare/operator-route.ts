@@ -33,7 +33,7 @@ export async function answerOperator(request: Request, environment: KeeperEnviro
       return await objects.forward('room', id, method, await request.blob());
     const operator = operatorOf(objects);
     if (!Object.hasOwn(operator, method))
-      return refuse(400, 'the Worker does not know this call: deploy the version of your command');
+      return refuse(400, 'the Worker does not know this call: deploy the same version of Tabring as this command');
     return Response.json({ result: await Object(operator)[method](await request.json()) });
   } catch (error) {
     return refuse(503, usedUpLimit(error) ?? messageOf(error));

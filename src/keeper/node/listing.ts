@@ -59,11 +59,11 @@ export function listingOf(folder: KeeperFolder): Listing {
 }
 
 const strayNote = (label: string): string =>
-  `its label is not this keeper's: "tabring move ${label} --to DIR" gives the room to the keeper of that label`;
+  `its label belongs to another keeper: move the room there with "tabring move ${label} --to DIR"`;
 
 const healedNote = (aside: string | undefined): string | undefined =>
   aside &&
-  `its file was damaged, and devices refill the room. If data stays missing, restore a backup. To end this note, delete ${aside}`;
+  `its file was damaged, and devices refill the room. If data stays missing, restore a backup. To clear this note, delete ${aside}`;
 
 /** The error does not quote the name: it may be a link with a secret. */
 export function roomNamed(name: string, rooms: readonly ListedRoom[]): ListedRoom {

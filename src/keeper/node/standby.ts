@@ -30,7 +30,7 @@ export class Standby {
     this.service = new Service(options);
     this.service.signaling.close();
     if (this.#takeOver()) return;
-    log(`${taken}: this one takes over when that one stops, and refuses tabs until then`);
+    log(`${taken}: this one refuses tabs until that one stops, and then takes over`);
     this.#timer = setInterval(() => this.#retry(), retryMs).unref();
   }
 

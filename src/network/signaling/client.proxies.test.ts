@@ -188,7 +188,7 @@ test.each([
   const { client } = behind(fails, signaling);
   await pass(9000);
   expect([client.isAway, client.serverTrouble]).toEqual([true, undefined]);
-  expect(client.trouble?.message).toMatch(/^signaling\(\) has failed(?!.*secret)/);
+  expect(client.trouble?.message).toMatch(/^signaling\(\) failed(?!.*secret)/);
   admitted = server;
   signaling.mockReturnValueOnce(server);
   await pass(6000);

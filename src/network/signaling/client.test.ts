@@ -580,7 +580,11 @@ describe('[SIG-3] a signaling server that refuses this tab', () => {
     },
     'takes no socket, though something answers there': () => last().ends(),
   };
-  const causes = [/refuses this tab \(1008 bad frame\): reload/, /no place: the room is full/, /TABRING_ORIGINS/];
+  const causes = [
+    /refuses this tab \(1008 bad frame\): reload/,
+    /cannot admit this tab: the room is full/,
+    /TABRING_ORIGINS/,
+  ];
 
   test.each(Object.keys(refuse))('%s: the cause is known, and the client tries again', async (how) => {
     const { signaling, events } = client(true);

@@ -65,7 +65,7 @@ export async function diagnose(failure: Failure, address: ServerAddress): Promis
   const server = answer === 'page' ? await troubleBehindPage(given) : 'refused';
   // If the page has just come from that host, no login keeps it from opening.
   const ofOpening = globalThis.navigator?.serviceWorker?.controller ? server : 'refused';
-  const why = 'a web server answers there, but takes no WebSocket';
+  const why = 'a web server answers there, but does not accept WebSockets';
   return { ...refusing(new NoSignalingServer(given.host, why, ofOpening)), server };
 }
 
@@ -83,7 +83,7 @@ async function ofRedirect(given: URL, address: ServerAddress): Promise<Diagnosis
     location.pathname.startsWith(given.pathname) || (await askHost(new URL(location.href))) === 'redirect';
   address.newSite = site;
   if (tried?.href !== site.href) return {};
-  const why = `has moved to ${site}, which takes no socket of this page: add ${location.origin} to its TABRING_ORIGINS`;
+  const why = `has moved to ${site}, which refuses connections from this page: add ${location.origin} to its TABRING_ORIGINS`;
   return { trouble: errorAt(given, why), server: 'refused' };
 }
 
@@ -124,7 +124,7 @@ export async function blockedByBrowser(url: URL): Promise<SignalingError | undef
   if (!(await lacksLocalNetworkAccess(url))) return undefined;
   return new SignalingError(
     'refused',
-    `this browser most likely keeps the page from the signaling server at ${url.host}, which is in a private network: allow ` +
+    `this browser most likely blocks the page from reaching the signaling server at ${url.host}, which is in a private network: allow ` +
       "Local Network Access in the site's settings, which needs https, or give the signaling server a public address",
   );
 }
@@ -135,12 +135,14 @@ function otherVersion(server: OtherVersion): string {
   return `has ${server === 'newer' ? 'a newer' : 'an older'} version of Tabring than this ${client}: ${cure}. Until then, changes stay on this device`;
 }
 
-const silent = 'takes connections, and does not welcome this tab: restart it, and see whether it is a signaling server';
+const silent =
+  'accepts connections, but does not respond to this tab: check that it is a signaling server, and restart it';
 
-const full = 'has no place: the room is full, or the server is. Close other tabs of the room, or try again later';
+const full =
+  'cannot admit this tab: the room is full, or the server is. Close other tabs of the room, or try again later';
 
 const taken =
-  'has another page as this same node, as of a copied browser profile or folder: close that one, or reload this page, which then continues as a new device with its data';
+  'already has a connection from this node, probably from a copied browser profile or folder: close that copy, or reload this page, which then continues as a new device with its data';
 
 const notAllowed = (directive: string, url: URL): string =>
   `cannot be reached from this page, whose Content-Security-Policy forbids it: add ${originOf(url)} to its ${directive}`;
@@ -148,14 +150,14 @@ const notAllowed = (directive: string, url: URL): string =>
 function forbidden(text: string, url: URL): string {
   const isMixed = globalThis.location?.protocol === 'https:' && url.protocol === 'ws:';
   const cure = isMixed
-    ? `this page came by https, so the address must begin with wss://, as wss://${url.host}`
+    ? `this page was loaded over https, so the address must begin with wss://, as in wss://${url.host}`
     : 'check the address';
-  return `gets no socket of this browser (${text}): ${cure}`;
+  return `cannot be reached, because this browser refuses to open the socket (${text}): ${cure}`;
 }
 
 const untrusted =
-  'answers, but this browser opens no socket to it. Most likely it does not trust the certificate of the server: iPhones show ' +
-  'such a page, and never join. Set TABRING_CERT there to a certificate that this device trusts, such as one from mkcert';
+  "answers, but this browser cannot open a socket to it. Most likely it does not trust the server's certificate: iPhones load " +
+  'such a page, but never join. Set TABRING_CERT on the server to a certificate that this device trusts, such as one from mkcert';
 
 /** Names by which the server always knows its own pages ([SIG-10]). */
 const alwaysKnown = /^(localhost|[\d.]+|\[.*\])$/;
@@ -167,8 +169,8 @@ function notOpened({ protocol, host, hostname }: URL): string {
   // Browsers send this for a file from the disk, whatever they call it in the page.
   const origin = page.protocol === 'file:' ? 'null' : (page.origin ?? 'this one');
   return (
-    `answers, but takes no socket of this page. Either it does not know pages from ${origin} (its TABRING_HOSTS and ` +
-    'TABRING_ORIGINS say which it takes), or it has as many connections as it takes, or a proxy or firewall blocks WebSockets, ' +
-    `${isSecure ? 'or this browser does not trust its certificate, ' : ''}or it is no signaling server: check the address`
+    `answers, but refuses this page's WebSocket. Either it does not allow pages from ${origin} (see its TABRING_HOSTS and ` +
+    'TABRING_ORIGINS), or it has reached its connection limit, or a proxy or firewall blocks WebSockets, ' +
+    `${isSecure ? 'or this browser does not trust its certificate, ' : ''}or it is not a signaling server: check the address`
   );
 }

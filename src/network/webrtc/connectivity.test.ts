@@ -96,7 +96,7 @@ describe('if others are there and no link opens, an alarm names the likely cause
         said.add(connectivity.alarm);
       }
     }
-    expect([...said].filter((text) => text?.includes('has failed'))).toEqual([]);
+    expect([...said].filter((text) => text?.includes('iceServers() failed'))).toEqual([]);
   });
 
   test('the alarm says how many others there are', async () => {

@@ -97,7 +97,7 @@ export class Connectivity {
     if (!this.#isRaised) return undefined;
     const tabs = this.#present === 1 ? 'Another tab is' : `${this.#present} other tabs are`;
     const { cause, fix } = this.#diagnosis();
-    return `${cause}. ${tabs} in this room, and no connection could be made: your writes stay here. ${fix}.`;
+    return `${cause}. ${tabs} in this room, but no connection could be made: your writes stay here. ${fix}.`;
   }
 
   #diagnosis(): Diagnosis {
@@ -105,7 +105,7 @@ export class Connectivity {
     const trouble = this.#fetched?.trouble;
     if (trouble !== undefined)
       return {
-        cause: `iceServers() has failed (${trouble})`,
+        cause: `iceServers() failed (${trouble})`,
         fix: 'Correct the function that returns the servers',
       };
     if (!this.#hasHeard)

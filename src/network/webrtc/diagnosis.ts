@@ -28,7 +28,7 @@ export function diagnoseRefusal(refusal: string): Diagnosis {
     cause: `This tab cannot create a WebRTC connection (${refusal})`,
     fix: isAtLimit
       ? 'Reload the page. Chromium allows 500 connections, and counts closed ones until it has collected them'
-      : 'The tab keeps trying. If the reason stays, remove it and reload the page',
+      : 'The tab keeps trying. If the problem persists, fix its cause and reload the page',
   };
 }
 

@@ -47,7 +47,7 @@ export class FetchedServers {
       const trouble = error instanceof Error ? error.message : String(error);
       // Links may open all the same, and then no alarm shows the failure.
       if (trouble !== this.trouble)
-        console.warn(`tabring: iceServers() has failed (${trouble}), so links may lack a relay.`);
+        console.warn(`tabring: iceServers() failed (${trouble}), so links may lack a relay.`);
       this.trouble = trouble;
     }
   }

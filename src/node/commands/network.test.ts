@@ -11,8 +11,8 @@ test.each([
   [{ TABRING_PUBLIC_ADDRESS: '203.0.113.7:50000' }, 'without a port'],
   [{ TABRING_PUBLIC_ADDRESS: '203.0.113' }, 'must be one IP address'],
   [{ TABRING_PUBLIC_ADDRESS: 'https://shop.example' }, 'must be one IP address'],
-  [{ TABRING_PUBLIC_ADDRESS: 'localhost' }, 'leads to 127.0.0.1'],
-  [{ TABRING_UDP_HOST: '203.0.113.7' }, 'goes into TABRING_PUBLIC_ADDRESS'],
+  [{ TABRING_PUBLIC_ADDRESS: 'localhost' }, 'resolves to 127.0.0.1'],
+  [{ TABRING_UDP_HOST: '203.0.113.7' }, 'Put a public address in TABRING_PUBLIC_ADDRESS'],
 ])('%o is refused with the fix', async (environment, fix) => {
   await expect(readNetwork(undefined, environment)).rejects.toThrow(fix);
 });

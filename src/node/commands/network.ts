@@ -18,11 +18,11 @@ export async function readNetwork(ports: string | undefined, environment: Enviro
   const publicAddress = await addressIn('TABRING_PUBLIC_ADDRESS', environment);
   if (publicAddress !== undefined && /^(127\.|0\.0\.0\.0$|::1?$)/.test(publicAddress))
     throw new Error(
-      `TABRING_PUBLIC_ADDRESS leads to ${publicAddress}: set it to the IP address at which tabs reach this machine`,
+      `TABRING_PUBLIC_ADDRESS resolves to ${publicAddress}: set it to the IP address at which tabs reach this machine`,
     );
   if (udpHost !== undefined && (await refusalOf(0, udpHost)) !== undefined)
     throw new Error(
-      `this machine has no address ${udpHost}: correct TABRING_UDP_HOST. A public address goes into TABRING_PUBLIC_ADDRESS`,
+      `this machine has no address ${udpHost}: correct TABRING_UDP_HOST. Put a public address in TABRING_PUBLIC_ADDRESS`,
     );
   return { udpPorts: ports === undefined ? undefined : await usablePorts(ports, udpHost), udpHost, publicAddress };
 }
@@ -35,14 +35,14 @@ async function addressIn(variable: string, environment: Environment): Promise<st
   const isName = /^[\w.-]*[a-z][\w-]*\.?$/i.test(text);
   const found = isName ? await lookup(text, { family: 4 }).catch(() => undefined) : undefined;
   if (found !== undefined) return found.address;
-  throw new Error(`${variable} must be one IP address or a known name, without a port, and is "${text}"`);
+  throw new Error(`${variable} must be one IP address or a host name that resolves, without a port, not "${text}"`);
 }
 
 /** Rejects if the text is no port or range, or if none of its ports can be opened. */
 async function usablePorts(text: string, host: string | undefined): Promise<PortRange> {
   const ports = parsePortRange(text);
   if (ports === undefined)
-    throw new UsageError(`--udp-port must be a port such as 50000, or a range such as 50000-50200, and is "${text}"`);
+    throw new UsageError(`--udp-port must be a port such as 50000, or a range such as 50000-50200, not "${text}"`);
   let code: string | undefined;
   for (let port = ports.first; port <= ports.last; port += 1) {
     code = await refusalOf(port, host);

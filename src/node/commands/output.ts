@@ -30,7 +30,7 @@ export function progress(): (line: string) => void {
 const fileProblems: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file or folder',
   EISDIR: 'it is a folder',
-  EACCES: 'this user has no right to',
+  EACCES: 'permission denied',
   ENOSPC: 'the disk is full',
 };
 

@@ -40,7 +40,7 @@ export interface KeptNode<T = Uint8Array> extends AsyncDisposable {
 const lookMs = 100;
 
 const setAside =
-  'stays as it is, since a device that was shut out may have changed it, or made the present link: to get its data, open this folder with the old link, and export the room';
+  'was left unchanged, because a device whose access was revoked may have changed it, or created the current link: to get its data, open this folder with the old link, and export the room';
 
 /** Path of the file of the link's room. Earlier links of the room lead to the same one. TypeError for anything but a link. */
 export function fileOf(link: string | Invitation, { folder, app = '' }: Pick<KeepOptions, 'folder' | 'app'>): string {

@@ -64,7 +64,7 @@ function realFolder(folder: string): string {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     return realpathSync(folder);
   } catch (cause) {
-    const advice = 'name a folder in which the user of this process may write';
+    const advice = 'name a folder that this process has permission to write to';
     throw new StorageError(`${folder} cannot be used as a folder (${Object(cause).code}): ${advice}`, { cause });
   }
 }

@@ -128,7 +128,7 @@ function warnOfOpenStores(): void {
     const view = store.view();
     const hasCopies = view.members.some((member) => member.id !== view.self.id && isUp(member));
     if (view.hints.held > 0 || (view.keys > 0 && !hasCopies))
-      warn(lossOf('the process ends with an open store', { keys: view.keys, cause: causeOfLoss(store) }));
+      warn(lossOf('the process is exiting with an open store', { keys: view.keys, cause: causeOfLoss(store) }));
   }
 }
 

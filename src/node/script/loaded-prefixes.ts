@@ -46,7 +46,7 @@ export function waitForPrefixes<T>(store: Store<T>, patienceMs: number): void {
     const changes: PrefixChanges<T>['changes'] = new Map();
     const giveUp = (): never => {
       const cause =
-        refusalIn(store.view()) ?? "the nodes with the room's data do not answer. Check the server, and try again";
+        refusalIn(store.view()) ?? "the nodes with the room's data are not responding. Check the server, and try again";
       throw new UnreachableError(`cannot load ${JSON.stringify(prefix)}: ${cause}`);
     };
     let deadline = Number.POSITIVE_INFINITY;

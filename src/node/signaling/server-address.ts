@@ -11,7 +11,9 @@ const socketProtocols: Readonly<Record<string, string>> = {
 /** The server in the page's own folder. server-search.ts also looks above it. */
 export function serverOf(page: URL): URL {
   if (!/^https?:$/.test(page.protocol))
-    throw new TypeError(`a page at ${page.protocol}// has no signaling server of its own: say which one it uses`);
+    throw new TypeError(
+      `a page at ${page.protocol}// has no signaling server of its own: specify the one that it uses`,
+    );
   return readServer(new URL('.', page));
 }
 
@@ -34,7 +36,7 @@ export function readServer(given: unknown): URL {
   const protocol = socketProtocols[server?.protocol ?? ''];
   if (server === undefined || protocol === undefined)
     throw new TypeError(
-      'signaling must be the address of the server at which the tabs meet, such as https://shop.example or ws://127.0.0.1:7420',
+      'signaling must be the address of the server that the tabs use, such as https://shop.example or ws://127.0.0.1:7420',
     );
   server.protocol = protocol;
   server.hash = '';

@@ -135,15 +135,15 @@ function connect(path: string, openSqlite: OpenSqlite, isShared: boolean): Conne
 /** By the codes of SQLite: the state of the file, and what to do. */
 const causes: Readonly<Record<number, (path: string) => string>> = {
   5: (path) => `another process has ${path} open, most likely the same node: stop that one first`,
-  8: (path) => `${path} may not be written: give the user of this process the right to`,
+  8: (path) => `${path} is not writable: give the user of this process write permission`,
   11: damaged,
   13: (path) => `the disk of ${path} is full: free some space`,
-  14: (path) => `${path} cannot be opened: see whether the user of this process may write in that folder`,
+  14: (path) => `${path} cannot be opened: check that the user of this process can write to that folder`,
   26: damaged,
 };
 
 function damaged(path: string): string {
-  return `${path} is damaged: move it away, and the node begins with what the other nodes of the room have`;
+  return `${path} is damaged: move it away, and the node will get its data from the other nodes of the room`;
 }
 
 function failureOf(error: unknown, path: string): StorageFailure {

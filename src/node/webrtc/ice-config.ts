@@ -52,14 +52,14 @@ export function nodeIceConfig(
   for (const server of given) {
     for (const text of [server.urls].flat()) {
       const url = parseIceUrl(text);
-      if (url === undefined) warn(text, 'is left out: it is no address of a STUN or TURN server');
+      if (url === undefined) warn(text, 'is ignored: it is not the address of a STUN or TURN server');
       else if (url.transport !== 'udp')
-        warn(text, 'is left out: a node outside of a browser reaches STUN and TURN servers only by UDP');
+        warn(text, 'is ignored: outside a browser, a node reaches STUN and TURN servers only over UDP');
       else if (isIPv6(url.host))
-        warn(text, 'is left out: a node outside of a browser needs a name in place of an IPv6 address');
+        warn(text, 'is ignored: outside a browser, a node needs a host name instead of an IPv6 address');
       else if (url.kind === 'turn' && sharesSocket) {
         // Every TURN server answers STUN as well (RFC 8656, section 3).
-        warn(text, 'is asked only for STUN: a relay needs a range of UDP ports, and this node has a single port');
+        warn(text, 'is used only for STUN: a relay needs a range of UDP ports, and this node has a single port');
         iceServers.push({ urls: `stun:${url.host}:${url.port}` });
       } else iceServers.push(url.kind === 'stun' ? { urls: text } : withEscapedCredentials({ ...server, urls: text }));
     }

@@ -13,7 +13,7 @@ const library = 'node-datachannel';
 /** In ms. */
 const closeMs = 1000;
 
-const missing = `a node outside of a browser reaches tabs by the package ${library}: run "npm install ${library}" where Tabring is installed`;
+const missing = `outside a browser, a node needs the package ${library} to reach tabs: run "npm install ${library}" where Tabring is installed`;
 
 export interface NativesOptions {
   /** May change the address of each socket. */

@@ -63,8 +63,8 @@ describe.each([
 
   test('[INV-1] a link in small or capital letters is refused, also without a checksum', () => {
     for (const each of [link, link.replace(/check=\w+&/, '')]) {
-      expect(() => readInvitation(each.toLowerCase())).toThrow('the link was changed');
-      expect(() => readInvitation(each.toUpperCase())).toThrow('the link was changed');
+      expect(() => readInvitation(each.toLowerCase())).toThrow('the link was altered');
+      expect(() => readInvitation(each.toUpperCase())).toThrow('the link was altered');
     }
   });
 
@@ -108,5 +108,5 @@ test('[INV-1] an invisible line break in the query hides neither the secret nor 
   const made = createInvitation('list');
   const broken = formatInvitation(made).replace(/[?&=]/g, '$&\u200B');
   expect(readInvitation(broken).secret).toBe(made.secret);
-  expect(() => readInvitation(broken.replace('~list', '~lost'))).toThrow('was changed');
+  expect(() => readInvitation(broken.replace('~list', '~lost'))).toThrow('was altered');
 });

@@ -26,14 +26,14 @@ export interface InvitationOptions {
 const askAgain = 'copy it again, or ask for the whole link';
 
 const problems: Readonly<Record<InvitationError['reason'], string>> = {
-  'no-link': `this is no link to a room, such as https://shop.example/#/r/kitchen: ${askAgain}`,
+  'no-link': `this is not a link to a room, such as https://shop.example/#/r/kitchen: ${askAgain}`,
   nameless: `the link names no room: ${askAgain}`,
   long: `the room's name is longer than ${longestRoom} characters: ${askAgain}`,
-  cut: `the link was cut short, and the secret at its end, which lets you into the room, is not whole: ${askAgain}`,
-  open: `the link has a secret, but the name of its room is that of a room without one (with one it begins with ~): ${askAgain}`,
+  cut: `the link was cut short, so the secret at its end, which lets you into the room, is incomplete: ${askAgain}`,
+  open: `the link has a secret, but the name of its room does not begin with ~, as that of a room with a secret does: ${askAgain}`,
 };
 
-const changed = `the link was changed on its way, perhaps to small or capital letters, and leads to no room: ${askAgain}`;
+const changed = `the link was altered, perhaps converted to lower or upper case, and leads to no room: ${askAgain}`;
 
 /** A text has no whole invitation. The message says what the user can do. */
 export class InvitationError extends TypeError {

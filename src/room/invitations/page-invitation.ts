@@ -52,7 +52,7 @@ function protectionOf({ secret }: RoomOfLink): (typeof protections)[number] {
 }
 
 const ofKeeper =
-  "this link is for the room's keeper, and cannot read the room: open it in a browser that has had the room, or ask a member for the invitation";
+  "this link is for the room's keeper, and cannot read the room: open it in a browser that has used the room, or ask a member for the invitation";
 
 /**
  * Returns the options of `openStore` for the room in this page's address. Without one, the page returns to the room of this tab, else

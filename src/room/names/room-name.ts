@@ -20,7 +20,7 @@ const opened = new WeakMap<AbortSignal, LiveName>();
  */
 export function openRoomName(store: Pick<Store<unknown>, 'closed' | 'bytes'>): LiveName {
   if (Object(store).bytes === undefined)
-    throw new TypeError('openRoomName: the first argument is no store: pass the result of `await openStore(…)`');
+    throw new TypeError('openRoomName: the first argument is not a store: pass the result of `await openStore(…)`');
   const name = opened.get(store.closed) ?? followName(store);
   opened.set(store.closed, name);
   return name;

@@ -292,13 +292,13 @@ export class RevokingTransport extends RotatingTransport<RevocableTransport> {
 }
 
 const withoutKeeper =
-  "the old invitation is still valid, since the server runs without this room's keeper: ask its operator to start it. If the keeper is gone for good, remove its node from the ring";
+  "the old invitation is still valid, because the server is running without this room's keeper: ask its operator to start it. If the keeper is gone for good, remove its node from the ring";
 
 const whileRevoking =
   'the invitation cannot be replaced until the keeper confirms the pending revocation. This device keeps retrying, so do not erase the room here';
 
 const causes = {
-  failed: 'the keeper could not store the new one: its operator finds the cause in its log',
+  failed: 'the keeper could not store the new one: ask its operator to check its log',
   guest: "only the room's owner may replace it: ask the owner",
   silent: 'the server does not answer: try again when this device is online',
 };
@@ -307,7 +307,7 @@ function errorOf(result: Exclude<Result, 'taken'>, isPending: boolean): KeepErro
   if (result === 'replaced') return new KeepError('failed', linkReplaced);
   const cause = causes[result ?? 'silent'];
   const message = isPending
-    ? `it is unknown whether the old invitation is revoked, since ${cause}. This device goes on asking, so do not erase the room here`
+    ? `it is unknown whether the old invitation is revoked, since ${cause}. This device keeps retrying, so do not erase the room here`
     : `the old invitation is still valid, since ${cause}`;
   return new KeepError(result === undefined ? 'unreachable' : 'failed', message);
 }

@@ -49,7 +49,7 @@ export const plain: Cipher = {
 const withoutKey =
   "This store has a keeper's secret, which cannot read or write values: open the room with the whole link";
 const damaged =
-  'The bytes are damaged, or a node without the whole link wrote them: put with the context of this error to replace them';
+  'The bytes are damaged, or were written by a node without the whole link: put with the context of this error to replace them';
 const ofOtherKey =
   "They were written with another invitation, and stay in the room: open it with a member's newest invitation to read them";
 

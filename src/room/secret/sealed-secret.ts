@@ -76,7 +76,7 @@ export const createSealedSecret = (): string =>
 export function keeperSecretOf(secret: string): string {
   if (isSealed(secret)) return admissionOf(secret);
   throw new TypeError(
-    'this room is not sealed, so each of its secrets can read: export the room, and import it into one with a secret of createSealedSecret()',
+    'this room is not sealed, so any of its secrets can read it: export the room, and import it into one with a secret from createSealedSecret()',
   );
 }
 

@@ -47,8 +47,7 @@ export class SqlReservations implements Reservations {
     try {
       return this.#sql.exec(query, ...values).toArray();
     } catch (error) {
-      if (!this.#hasFailed)
-        console.error('The ids of tabs that leave are not reserved, since SQLite has failed:', error);
+      if (!this.#hasFailed) console.error('The ids of departing tabs are not reserved, because SQLite failed:', error);
       this.#hasFailed = true;
       return [];
     }

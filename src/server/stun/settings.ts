@@ -33,7 +33,7 @@ export function stunFromEnvironment(environment: Readonly<Record<string, string 
   if (isOff) return { urls, port: false };
   if (port === '') return named;
   if (/^\d+$/.test(port) && Number(port) <= 65_535) return { ...named, port: Number(port) };
-  throw new RangeError(`TABRING_STUN_PORT must be a port such as 3478, or "off", and is "${port}"`);
+  throw new RangeError(`TABRING_STUN_PORT must be a port such as 3478, or "off", not "${port}"`);
 }
 
 /** Takes `host:port` and `stun://host:port` too, as lists of servers often write them. */

@@ -24,7 +24,7 @@ export function migrateToRowIds(sqlite: Sqlite, path: string, canShrink: boolean
     rollBack(sqlite);
     const needed = Math.ceil((2 * bytes) / 1e6);
     console.warn(
-      `${path} works, but was not made smaller (${error}): the next opening tries again, and needs ${needed} MB of free disk`,
+      `${path} works, but could not be compacted (${error}): the next opening tries again, and needs ${needed} MB of free disk space`,
     );
   }
 }

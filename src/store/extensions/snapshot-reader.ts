@@ -22,7 +22,7 @@ type Question = Pick<SnapshotQuestion, 'day' | 'key' | 'from' | 'restores'>;
 
 const silent = 'the keeper of this room does not answer: try again when this tab is online';
 const gone = 'the keeper no longer has this day: choose another one';
-const failed = 'the keeper cannot read this day: try again, or let its operator look into its log';
+const failed = 'the keeper cannot read this day: try again, or ask its operator to check its log';
 
 export class SnapshotReader {
   readonly #attachments: Attachments;

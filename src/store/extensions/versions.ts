@@ -5,9 +5,9 @@ import { describeValue } from '../../api/options.ts';
 export function checkVersions(caller: string, version: number, minVersion: number): void {
   for (const [name, given] of Object.entries({ version, minVersion }))
     if (!Number.isSafeInteger(given) || given < 1)
-      throw new TypeError(`${caller}: ${name} must be a whole number from 1, not ${describeValue(given)}`);
+      throw new TypeError(`${caller}: ${name} must be a whole number of at least 1, not ${describeValue(given)}`);
   if (minVersion > version)
     throw new TypeError(
-      `${caller}: minVersion ${minVersion} would outdate this page: pass a version of at least ${minVersion}`,
+      `${caller}: minVersion ${minVersion} would make this page outdated: pass a version of at least ${minVersion}`,
     );
 }

@@ -43,7 +43,7 @@ test('[KEEP-4] keep() waits until the keeper has the writes of the time in which
 
 test.each([
   ['unknown', 'does not answer'],
-  ['kept', 'no link to it opens'],
+  ['kept', 'cannot connect to it'],
 ] as const)('[KEEP-4] keep() gives up if the keeper is %s and out of reach', async (state, text) => {
   const { tab } = await tabOf(new MemoryHub(), state);
   expect(await errorOf(tab.keep())).toMatchObject({ reason: 'unreachable', message: expect.stringContaining(text) });

@@ -55,7 +55,7 @@ export async function keepRoom(host: KeepHost, options: KeepOptions): Promise<vo
   const signal = optionOf(options, 'signal');
   checkSignal(signal);
   if (token !== undefined && !isToken(token))
-    throw new TypeError(`keep: token must be the text that your backend has made, not ${describeValue(token)}`);
+    throw new TypeError(`keep: token must be a string from your backend, not ${describeValue(token)}`);
   // A token often comes as the body of a response, with a line break.
   await new Keeping(host, token?.trim(), signal).run();
 }

@@ -188,7 +188,7 @@ export class KeeperCare {
     const wish = this.#wish;
     const token: unknown = typeof wish === 'function' ? await wish() : wish;
     if (wish === true || wish === 'auto' || token === undefined) return undefined;
-    if (!isToken(token)) throw new TypeError(`it has returned ${describeValue(token)}`);
+    if (!isToken(token)) throw new TypeError(`it returned ${describeValue(token)}`);
     // A token often comes as the body of a response, with a line break.
     return token.trim() || undefined;
   }
@@ -208,5 +208,5 @@ export const isWished = (wish: KeepWish): boolean => wish !== undefined && wish 
 const noToken = (error: unknown): KeepError =>
   new KeepError(
     'token',
-    `the function in openStore({ keep }) has given no token (${error instanceof Error ? error.message : String(error)}): check the backend of this application`,
+    `the function in openStore({ keep }) did not return a token (${error instanceof Error ? error.message : String(error)}): check the backend of this application`,
   );

@@ -6,12 +6,12 @@ const texts = {
   'no-keeper':
     'this room has no server that keeps rooms: start its signaling server as "tabring serve --keep DIR", or let its Worker use "tabring/cloudflare/keeper". A static host has no keeper',
   token:
-    'the keeper takes a new room only with a token: get one from the backend of this application, and pass it as openStore({ keep: token }) or keep({ token })',
-  full: 'the keeper has as many rooms as it may: its operator can forget some, or raise TABRING_KEEPER_ROOMS',
-  rate: 'too many new rooms were kept from this address: try again later, or let the operator raise TABRING_KEEPER_ROOMS_PER_HOUR',
+    'the keeper requires a token for a new room: get one from the backend of this application, and pass it as openStore({ keep: token }) or keep({ token })',
+  full: 'the keeper has reached its room limit: its operator can forget some rooms, or raise TABRING_KEEPER_ROOMS',
+  rate: 'too many new rooms were kept from this address: try again later, or ask the operator to raise TABRING_KEEPER_ROOMS_PER_HOUR',
   'too-large':
-    'this room has more data than the keeper takes for one room: delete some keys, or let the operator raise TABRING_KEEPER_ROOM_BYTES',
-  failed: 'the keeper cannot store this room: its operator finds the cause in its log, and by "tabring status"',
+    "this room exceeds the keeper's size limit: delete some keys, or ask the operator to raise TABRING_KEEPER_ROOM_BYTES",
+  failed: 'the keeper cannot store this room: ask its operator to check its log and "tabring status"',
   unreachable: 'the signaling server of this room does not answer: call keep() again when this tab is online',
 } satisfies Record<KeepError['reason'], string>;
 
@@ -29,7 +29,7 @@ export function refusalError(refusal: string): KeepError {
   if (refusal === 'quota')
     return new KeepError(
       'full',
-      'this account has as many kept rooms as it may: delete one of its rooms in this application, or ask the operator',
+      'this account has reached its limit of kept rooms: delete one of its rooms in this application, or ask the operator',
     );
   if (refusal === 'deleted')
     return new KeepError(
@@ -46,7 +46,7 @@ export function refusalError(refusal: string): KeepError {
 export const noLink = (): KeepError =>
   new KeepError(
     'unreachable',
-    'the keeper has accepted this room, but no link to it opens: "tabring check URL" tells its operator what to mend. Then call keep() again',
+    'the keeper has accepted this room, but this tab cannot connect to it: ask its operator to run "tabring check URL". Then call keep() again',
   );
 
 export const noProgress = (): KeepError =>

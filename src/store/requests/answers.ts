@@ -106,7 +106,7 @@ function refusal(key: string, outcome: Extract<PutOutcome, { ok: false }>): Erro
   switch (error) {
     case 'quorum':
       return new QuorumError(
-        `${acks.length} of ${needed} replicas committed the write; it may yet spread`,
+        `${acks.length} of ${needed} replicas committed the write; it may still reach the others`,
         acks,
         needed,
       );
@@ -200,7 +200,7 @@ export function seenIn(context: Context | undefined, key: string): KeyContext {
   const seen = typeof context === 'string' ? decodeToken(context, key) : undefined;
   if (seen === undefined)
     throw new ContextError(
-      `this context was not returned for ${JSON.stringify(key)}: pass one that its get or put gave, or none`,
+      `this context was not returned for ${JSON.stringify(key)}: pass one from a get or put of that key, or none`,
     );
   return seen;
 }

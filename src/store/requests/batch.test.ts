@@ -19,7 +19,7 @@ test('it rejects with each failure, after it has written the other entries', asy
   const error = await within(a.putMany(entriesOf('', 'a', '')).catch((error: unknown) => error));
   expect(error).toBeInstanceOf(AggregateError);
   expect(error).toMatchObject({
-    message: expect.stringMatching(/2 of 3 entries have failed.*at least one character/),
+    message: expect.stringMatching(/2 of 3 entries failed.*at least one character/),
     errors: [expect.any(KeyError), expect.any(KeyError)],
   });
   expect((await within(a.get('a'))).values).toEqual([['tea']]);
@@ -47,7 +47,7 @@ test('awaiting a batch that a loop has begun is refused, and takes no outcome fr
   const { a } = await ring(1);
   const batch = a.putMany(entriesOf('a', '', 'b'));
   const looping = Array.fromAsync(batch);
-  await expect(within(Promise.resolve(batch))).rejects.toThrow('a loop has begun');
+  await expect(within(Promise.resolve(batch))).rejects.toThrow('a loop is already reading');
   expect(await within(looping)).toHaveLength(3);
 });
 

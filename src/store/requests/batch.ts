@@ -16,7 +16,7 @@ export function awaitable<O extends Outcome, Loop extends AsyncIterable<O>>(
   async function run(): Promise<O[]> {
     // A loop keeps no outcomes, since it may have a million.
     if (isLooped)
-      throw new TypeError(`${call}: a loop has begun this call, and gets its outcomes: do not await it too`);
+      throw new TypeError(`${call}: a loop is already reading the outcomes of this call: do not await it too`);
     running ??= allOf(steps);
     return unlessFailed(call, await running);
   }
@@ -53,7 +53,7 @@ function unlessFailed<O extends Outcome>(call: string, all: O[]): O[] {
   const why = reason instanceof Error ? reason.message : describeValue(reason);
   throw new AggregateError(
     failed.map(({ reason }) => reason),
-    `${call}: ${failed.length} of ${all.length} entries have failed, which has not stopped the others. The first${which}: ${why}`,
+    `${call}: ${failed.length} of ${all.length} entries failed, and the others were processed. The first${which}: ${why}`,
     { cause: reason },
   );
 }

@@ -57,7 +57,7 @@ function iteratorOf<E>(source: Source<E>): () => SourceIterator<E> {
 /** TypeError for anything else. */
 export function entryOf<T>(entry: PutEntry<T>): PutEntry<T> {
   if (Array.isArray(entry)) return entry;
-  throw new TypeError(`an entry is [key, value] or [key, value, context], not ${describeValue(entry)}`);
+  throw new TypeError(`an entry must be [key, value] or [key, value, context], not ${describeValue(entry)}`);
 }
 
 /** Takes nothing before the iteration begins. If that ends early, or the signal aborts, waiting requests are dropped. */

@@ -51,12 +51,12 @@ type Options = Partial<Given<CallOptions>> & {
 const updateAttempts = 20;
 
 const readOnly =
-  'this room is open only for reading, as when it is less protected than the page demands: continue in a new room';
+  'this room is open only for reading, for example because it is less protected than the page requires: continue in a new room';
 
 const noSpace = 'this change was not saved, since the device has no space left: free some, then try again';
 
 const noSpaceToDelete =
-  'nothing was deleted, since the device has no space left even for that: free some outside of this room, then try again';
+  'nothing was deleted, because the device has no space left even for a delete: free some outside this room, then try again';
 
 /** A write replaces only what its read has found. If the read has given up on silent nodes, or lacks the caller's own `r`, it may have missed a write that met its quorum ([REQ-5]). */
 const afterRead = ({ hasGivenUp, quorum }: GetOutcome, r: number | undefined, receipt: Receipt): Receipt =>
@@ -289,7 +289,7 @@ export class KeyRequests {
     const [load, bytes] = [this.readingFirst, sizeOfRequest(key)];
     throwIfAborted(signal);
     if (load.bytes + bytes > waitingBytesMax)
-      throw new OverloadedError(`${load.calls} updates and deletes wait their turn already: wait for some of them`);
+      throw new OverloadedError(`${load.calls} updates and deletes are already queued: wait for some of them`);
     load.calls += 1;
     load.bytes += bytes;
     try {
@@ -335,7 +335,7 @@ export class KeyRequests {
       }
       if (isBlind(outcome))
         throw new UnreachableError(
-          `nothing was deleted: no node within reach has ${JSON.stringify(key)}, and nodes that may have it are away; delete it again when they are back`,
+          `nothing was deleted: no reachable node has ${JSON.stringify(key)}, and nodes that may have it are away; delete it again when they are back`,
         );
       const context = encodeToken(key, found(outcome));
       return afterRead(outcome, r, await this.#write(call, new Uint8Array(), { context, signal, w }));

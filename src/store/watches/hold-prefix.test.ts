@@ -99,7 +99,7 @@ test.each([
   const disk = newDisk();
   const store = await open(new MemoryHub(), disk);
   for (const wrong of [undefined, null, 'cart/', {}, Promise.resolve(store)])
-    await expect(call(wrong as never, 'cart/')).rejects.toThrow(`${name}: the first argument is no store`);
+    await expect(call(wrong as never, 'cart/')).rejects.toThrow(`${name}: the first argument is not a store`);
   for (const wrong of [undefined, null, 7, ['cart/'], 'x'.repeat(2000), '\ud800'])
     await expect(call(store, wrong as never)).rejects.toThrow(KeyError);
   await within(call(store, ''));

@@ -49,7 +49,7 @@ export function checkedWatch(prefix: string, { known, hold = false, within }: Gi
     throw new TypeError('known cannot be combined with hold, since the node has the keys itself: leave known out');
   if (within !== undefined && !(hold && typeof within === 'string' && within !== prefix && prefix.startsWith(within)))
     throw new TypeError(
-      `within needs hold, and must be a shorter beginning of the prefix, not ${describeValue(within)}`,
+      `within needs hold, and must be a shorter prefix of the watched one, not ${describeValue(within)}`,
     );
   if (within) checkKey(within);
   return { prefix, entries: knownOf(prefix, known), hold, within };
@@ -67,7 +67,7 @@ function knownOf(prefix: string, known: WatchPrefixOptions['known'] = []): Known
     checkKey(key);
     if (!key.startsWith(prefix))
       throw new KeyError(
-        `known has ${JSON.stringify(key)}, which does not begin with ${JSON.stringify(prefix)}: leave it out`,
+        `known contains ${JSON.stringify(key)}, which does not begin with ${JSON.stringify(prefix)}: leave it out`,
       );
     if (entries.push([key, context]) > limits.prefixKeys) throw new OverloadedError(refusals.size);
   }

@@ -8,7 +8,7 @@ type ActionStep = Extract<Step, { action: string }>;
 
 /** `pick` ends an action with it. */
 class NothingToPick extends Error {
-  override readonly message = 'pick has got nothing to choose from';
+  override readonly message = 'pick was given nothing to choose from';
 }
 
 /** In one line. An action may throw any value. */
@@ -87,7 +87,7 @@ export async function runCheck<State>(
   calls: Calls,
 ): Promise<Failure | undefined> {
   try {
-    return (await check(state, calls)) === false ? failedCheck(state, new Error('it has returned false')) : undefined;
+    return (await check(state, calls)) === false ? failedCheck(state, new Error('it returned false')) : undefined;
   } catch (error) {
     return failedCheck(state, error);
   }

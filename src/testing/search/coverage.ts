@@ -21,7 +21,7 @@ export function checkCalls(caller: string, calls: readonly TriedCall[]): void {
   const failed = calls.filter(({ action, error }) => error !== undefined && !succeeded.has(action));
   for (const { action, error: cause } of failed)
     if (succeeded.size === 0 || failed.filter((other) => other.action === action).length > mostFailedCalls)
-      throw new Error(`${caller}: the action ${action} has never succeeded. It has ended with ${cause}`, { cause });
+      throw new Error(`${caller}: the action ${action} never succeeded. It ended with ${cause}`, { cause });
   if (succeeded.size === 0) throw new Error(`${caller}: no action was acknowledged, so nothing was tested: ${advice}`);
   warnOfThrownCalls(caller, calls);
 }
@@ -35,7 +35,7 @@ function warnOfThrownCalls(caller: string, calls: readonly TriedCall[]): void {
     const [own = [], all = []] = [thrown, made].map((some) => some.filter(({ action }) => action === name));
     return `  ${name}: ${own.length} of ${all.length} calls, first with ${errorText(own[0]?.error)}`;
   });
-  const heading = `${caller}: ${thrown.length} of ${made.length} calls have thrown, and the check has taken them as uncertain.`;
+  const heading = `${caller}: ${thrown.length} of ${made.length} calls threw, and the check treated their outcomes as uncertain.`;
   console.warn([heading, ...lines].join('\n'));
 }
 

@@ -18,7 +18,7 @@ const stateText = (state: unknown): string =>
 
 export const thrown = (where: string, cause: unknown): Failure => ({
   kind: 'error',
-  message: `${where} has thrown ${cause instanceof Error ? cause : sourceOf(cause)}`,
+  message: `${where} threw ${cause instanceof Error ? cause : sourceOf(cause)}`,
   cause,
 });
 

@@ -329,16 +329,12 @@ test.each<[string, Partial<Plain>, RegExp]>([
   ['a read without an end', { read: never }, /tab 1, read has not ended/],
   ['an echo', { open: echoing }, /endless loop of messages.* times to "list"/],
   ['a busy wait', { actions: { add: spin } }, /endless loop in tab 1.*waits for the clock/],
-  ['a mistake in an action', { actions: { add: broken } }, /The action add of tab \d has thrown TypeError/],
-  ['an assertion in an action', { actions: { add: () => expect(1).toBe(2) } }, /has thrown AssertionError/],
-  ['a mistake in open', { open: broken }, /Opening tab 1 has thrown TypeError/],
-  ['a mistake in read', { read: broken }, /The read of tab 1 has thrown TypeError/],
-  ['a mistake in a timer', { actions: { add: () => setTimeout(broken) } }, /A timer of tab \d has thrown TypeError/],
-  [
-    'a lost rejection',
-    { actions: { add: () => void sleep(1).then(broken) } },
-    /without a handler has thrown TypeError/,
-  ],
+  ['a mistake in an action', { actions: { add: broken } }, /The action add of tab \d threw TypeError/],
+  ['an assertion in an action', { actions: { add: () => expect(1).toBe(2) } }, /threw AssertionError/],
+  ['a mistake in open', { open: broken }, /Opening tab 1 threw TypeError/],
+  ['a mistake in read', { read: broken }, /The read of tab 1 threw TypeError/],
+  ['a mistake in a timer', { actions: { add: () => setTimeout(broken) } }, /A timer of tab \d threw TypeError/],
+  ['a lost rejection', { actions: { add: () => void sleep(1).then(broken) } }, /without a handler threw TypeError/],
   ['tabs that differ', { read: (store) => store.view().self.id }, /do not agree:\n {2}tab 1 reads '\w+'\n {2}tab 2/],
 ])('%s gets an error that names the cause', async (_, changes, cause) => {
   const options = list({ tabs: 2, steps: [adds(1, 1)], ...changes });
@@ -349,7 +345,7 @@ test.each<[string, Partial<Plain>, RegExp]>([
 
 test('a failure that does not repeat says so', async () => {
   let checks = 0;
-  expect((await failureOf(search(list({ check: () => ++checks > 1 })))).message).toContain('not a second time');
+  expect((await failureOf(search(list({ check: () => ++checks > 1 })))).message).toContain('not when it was repeated');
 });
 
 test('a search that has tested no merge does not pass silently', async () => {
@@ -358,7 +354,7 @@ test('a search that has tested no merge does not pass silently', async () => {
   await expect(search(list({ actions: { add: () => 0 }, check }))).rejects.toThrow(
     'no two tabs have written concurrently',
   );
-  await expect(search(list({ actions: { add, refuse } }))).rejects.toThrow(/refuse has never succeeded.*sold out/);
+  await expect(search(list({ actions: { add, refuse } }))).rejects.toThrow(/refuse never succeeded.*sold out/);
   await expect(search(list({ steps: [{ fault: 'heal' }] }))).rejects.toThrow('nothing was tested');
   const warning = vi.spyOn(console, 'warn').mockReturnValue();
   await search(list());
@@ -374,7 +370,7 @@ test('a search that passes says which actions have thrown, and how often', async
   const steps = [adds(1, 1), ...[2, 3, 4].map((id) => ({ action: 'sell', tab: 1, id }))];
   await search(list({ actions: { add, sell }, steps, runs: 2 }));
   expect(warning).toHaveBeenCalledExactlyOnceWith(
-    expect.stringMatching(/^search: 4 of 8 calls have thrown.*\n {2}sell: 4 of 6 calls, first with Error: sold out$/),
+    expect.stringMatching(/^search: 4 of 8 calls threw.*\n {2}sell: 4 of 6 calls, first with Error: sold out$/),
   );
 });
 

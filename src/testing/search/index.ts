@@ -80,12 +80,12 @@ async function shrunkError(application: Application, found: Failed, peers: Peers
   if (!repeats && found.failure.kind === 'wait') return report(`Seed ${seed} fails.`);
   if (!repeats)
     return report(
-      `Seed ${seed} has failed, but not a second time. The application keeps state outside of \`open\`, or has a clock or random numbers that the search does not control.`,
+      `Seed ${seed} failed once, but not when it was repeated. The application keeps state outside of \`open\`, or has a clock or random numbers that the search does not control.`,
     );
   const { length } = (await shrink(found.history, fails, peers)).steps;
-  const heading = `Seed ${seed} fails. Shrinking has left ${length} of its ${steps.length} steps.`;
+  const heading = `Seed ${seed} fails. Shrinking left ${length} of its ${steps.length} steps.`;
   const byChance =
-    'They fail only by chance, such as the order of siblings. Real tabs get random ids, so repeat ring.play, as with --repeat-each=8.';
+    'Their failure depends on chance, such as the order of siblings. Real tabs get random ids, so repeat ring.play, as with --repeat-each=8.';
   for (const other of found.failure.kind === 'check' ? numbersTo(otherIds) : [])
     if (!(await play(application, last.history, peers, seed + other)).failure) return report(`${heading}\n${byChance}`);
   return report(heading);

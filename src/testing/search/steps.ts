@@ -66,7 +66,7 @@ function flawOf(step: unknown, tabs: number, actions: readonly string[]): string
     return fits ? undefined : `needs \`groups\` that separate some of the tabs 1 to ${tabs}, as in [[1], [2]]`;
   }
   if (action === undefined && !['reload', 'crash', 'stall', 'clock'].includes(fault))
-    return 'is no action and no fault';
+    return 'is neither an action nor a fault';
   if (action !== undefined && !actions.includes(action)) return `names none of the actions ${actions.join(', ')}`;
   if (action !== undefined && !isBetween(id, 0)) return 'needs a whole number as `id`';
   return isTab(tab) ? undefined : `needs a \`tab\` from 1 to ${tabs}`;

@@ -272,14 +272,14 @@ class VirtualRing implements World {
     const cause =
       total > 10
         ? `They have written ${total} times since the last step, ${count} times to ${JSON.stringify(key)}. Look for code that answers each change with a write.`
-        : 'They hardly write, so look for a timer or a read that repeats at once. If there is none, report this as a bug of Tabring.';
+        : 'They hardly write, so look for a timer or a read that repeats at once. If there is none, report this as a bug in Tabring.';
     return { kind: 'loop', message: `The tabs are in an endless loop of messages. ${cause}` };
   }
 
   #unsynced(): Failure {
     const keys = [...this.#latest.keys()].filter((key) => !this.#isSynced(key));
     const message = `The stores have different versions of ${JSON.stringify(keys)} after ${times.end / 1000} s without faults`;
-    return { kind: 'disagreement', message: `${message}. Please report this as a bug of Tabring.` };
+    return { kind: 'disagreement', message: `${message}. Please report this as a bug in Tabring.` };
   }
 }
 

@@ -60,7 +60,7 @@ async function exposedStore(page: Page): Promise<RingTab['store']> {
     if (wasGone || hasCrashed(page) || !(error instanceof Error)) throw error;
     const failure = (await outcome)?.failure;
     const advice = failure
-      ? `openStore has failed with ${failure}`
+      ? `openStore failed with ${failure}`
       : 'Set `globalThis.tabring = store` in the page. If it does so, check the URL, the login and the console';
     const uncaught = laterErrors.at(-1) ?? (await earlierErrors).at(-1);
     const clue = uncaught && !failure ? ` Its last uncaught error: ${uncaught.message}` : '';

@@ -331,7 +331,7 @@ test.each([
   ['binary data', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0])],
   ['other text', 'Dear all, here it is.\n'.repeat(5000)],
 ])('a file of another kind has one outcome: %s', async (kind, file) => {
-  expect(await take(await newRoom(), [file])).toEqual([expect.stringMatching(`^this is no export.*${kind}`)]);
+  expect(await take(await newRoom(), [file])).toEqual([expect.stringMatching(`^this is not a room export.*${kind}`)]);
 });
 
 test('an import warns of the fields that it ignores, and of none in an export', async () => {
@@ -349,7 +349,7 @@ test('an awaited import writes its lines, and rejects if one is damaged', async 
   const awaited = async (file: string) => await importRoom(room, file);
   expect(await within(awaited('{"key":"a","value":["tea"]}'))).toMatchObject([{ line: 1, effect: 'added' }]);
   await expect(within(awaited('{"key":"b"}\n{"key":"c","value":["rum"]}'))).rejects.toThrow(
-    /importRoom: 1 of 2 .* "b": it has no "value"/,
+    /importRoom: 1 of 2 .* "b": it has neither a "value"/,
   );
   expect([await textsOf(room, 'a'), await textsOf(room, 'c')]).toEqual([['["tea"]'], ['["rum"]']]);
 });

@@ -48,7 +48,7 @@ test('[FILE-1] an exported room can be imported into a new one, and damaged line
   await using garden = await openRoom('garden');
   const damaged = await tabring(['import', linkTo('garden')], `\uFEFFlist\r\n${exported.out.replaceAll('\n', '\r\n')}`);
   expect(damaged.said).toMatch(
-    /^line 1: it is no JSON.*\nImported 2 keys \(2 added\); 1 there already\.\n1 line was not imported/,
+    /^line 1: it is not valid JSON.*\nImported 2 keys \(2 added\); 1 already there\.\n1 line was not imported/,
   );
   expect(damaged.code).toBe(1);
   expect((await garden.get('list')).values).toEqual((await kitchen.get('list')).values);
@@ -85,7 +85,7 @@ test('a backup in a file is counted, tried and restored', async () => {
     tabring(['import', link], toPipe.out),
     tabring([...restore, '--dry-run']),
   ]);
-  expect(merged.said).toMatch(/^Imported 0 keys; 1 there already; 3 newer in the room\.\n.*--restore/);
+  expect(merged.said).toMatch(/^Imported 0 keys; 1 already there; 3 newer in the room\.\n.*--restore/);
   expect(tried.out.trimEnd().split('\n').sort()).toEqual(['would add "cart/größe"', 'would replace "cart/\\u009b"']);
   expect((await pantry.get('cart/größe')).found).toBe('deleted');
   expect(await tabring(restore)).toEqual({ out: '', said: 'Imported 2 keys (1 added, 1 replaced).\n', code: 0 });
@@ -145,14 +145,17 @@ test('an import succeeds if one node of two is there, and a file of another kind
   ]);
   expect(stored).toMatchObject({ said: expect.stringMatching(/^Imported 1 key/), code: 0 });
   expect((await kept.get('new')).values).toEqual([1]);
-  expect(other).toMatchObject({ said: expect.stringMatching(/^standard input: this is no export.*CSV\n$/), code: 1 });
+  expect(other).toMatchObject({
+    said: expect.stringMatching(/^standard input: this is not a room export.*CSV\n$/),
+    code: 1,
+  });
 }, 120_000);
 
 test('export and import refuse arguments that they cannot use, before they enter the room', async () => {
   const link = linkTo('empty');
   const cases = [
     [['export', link, 'a.jsonl', 'b.jsonl'], '"b.jsonl" is not used'],
-    [['export', link, linkTo('other')], 'a further link is not used'],
+    [['export', link, linkTo('other')], 'an extra link is not used'],
     [['export', link, '--restore'], "'--restore'"],
     [['export', link, 'none/a.jsonl'], 'cannot write none/a.jsonl: there is no such'],
     [['import', link, '--prefix', 'a', '--prefix', 'b'], '--prefix is given twice'],

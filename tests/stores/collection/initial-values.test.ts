@@ -65,7 +65,9 @@ test('[COLL-40] an edit refuses options that are no initial item, and leaves an 
   const todos = await todosOf(a, { onError: () => undefined });
   await expect(todos.increment('1', 'likes', 1, Object(tea))).rejects.toThrow('pass { initial: item }');
   await expect(todos.increment('1', 'likes', 1, Object({ initial: [] }))).rejects.toThrow('must be a plain object');
-  await expect(todos.increment('1', 'likes', 1, Object({ initial: { likes: 'a' } }))).rejects.toThrow('is no number');
+  await expect(todos.increment('1', 'likes', 1, Object({ initial: { likes: 'a' } }))).rejects.toThrow(
+    'is not a number',
+  );
   await within(a.bytes.put('todo/1', new Uint8Array([1])));
   await until(() => todos.invalid().has('1'));
   await expect(todos.increment('1', 'likes', 1, { initial: tea })).rejects.toThrow(MissingItemError);

@@ -137,7 +137,7 @@ test('[COLL-18] pages below minVersion, by default the newest version, say so an
   await expect(old.delete('1')).rejects.toThrow(OutdatedError);
   await expect(old.undo()).rejects.toThrow('reload the page');
   expect(newer.snapshot()).toMatchObject({ items: new Map([['1', tea]]), leftOut: 0, outdated: false });
-  await expect(openCollection(a, 'todo/', { minVersion: 2 })).rejects.toThrow('would outdate this page');
+  await expect(openCollection(a, 'todo/', { minVersion: 2 })).rejects.toThrow('would make this page outdated');
   await within(b.delete('todo/$tabring.minVersion'));
   await until(() => !old.snapshot().outdated);
 });

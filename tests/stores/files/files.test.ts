@@ -130,14 +130,14 @@ test('wrong arguments, an abort and a closed store end each method', async () =>
   const file = await within(files.put(new Blob(['tea'])));
   expect(openFiles(store)).toBe(files);
   for (const wrong of [undefined, null, 'tea', {}, new Uint8Array(1), Promise.resolve(file)]) {
-    expect(() => openFiles(wrong as never)).toThrow('no store');
+    expect(() => openFiles(wrong as never)).toThrow('not a store');
     await expect(files.put(wrong as never)).rejects.toThrow('needs a Blob');
   }
   const methods = [files.get, files.delete, files.hold];
   for (const wrong of [undefined, null, file.id, { id: file.id }, { ...file, id: '' }, { ...file, id: '../x' }]) {
     for (const method of [...methods, files.release])
-      await expect(method(wrong as never)).rejects.toThrow('no reference');
-    expect(() => files.stream(wrong as never)).toThrow('no reference');
+      await expect(method(wrong as never)).rejects.toThrow('not a file reference');
+    expect(() => files.stream(wrong as never)).toThrow('not a file reference');
   }
   await expect(files.get(file, { signal: new AbortController() as never })).rejects.toThrow('must be an AbortSignal');
   await expect(files.url(file, undefined as never)).rejects.toThrow('needs a signal');

@@ -91,7 +91,7 @@ describe('input from users', () => {
     await store.put('k', 1);
     const deleting = store.delete('k', { context: JSON.parse('null') });
     await expect(deleting).rejects.toThrow(ContextError);
-    await expect(deleting).rejects.toThrow('pass one that its get or put gave, or none');
+    await expect(deleting).rejects.toThrow('pass one from a get or put of that key, or none');
     expect((await store.get('k')).values).toEqual([1]);
   });
 

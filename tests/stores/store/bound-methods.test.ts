@@ -44,7 +44,7 @@ test.each(waysToHold)('every method of a store works %s', async (_, hold) => {
   expect(await store.persist()).toBe(false);
   await within(store.configure({ hedgeAfterMs: 500 }));
   await expect(store.rotate()).rejects.toThrow('no secret');
-  await expect(store.remove('nobody')).rejects.toThrow('no member');
+  await expect(store.remove('nobody')).rejects.toThrow('not a member');
   await within(store.delete('cart'));
   await within(store.leave());
   await store.close();

@@ -173,7 +173,7 @@ test('[XFER-1] a leaving node that reaches no other refuses puts, and says what 
   isolate(opened, a);
   const left = a.leave();
   await until(() => a.view().alarms.some(({ code }) => code === 'isolated'));
-  expect(a.view().alarms[0]?.message).toContain('leaves the ring when others are within reach');
+  expect(a.view().alarms[0]?.message).toContain('will leave the ring once other nodes are reachable');
   await expect(within(a.put('cart', ['milk']))).rejects.toThrow(ClosedError);
   heal(opened);
   await within(left);

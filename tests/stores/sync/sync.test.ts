@@ -109,7 +109,7 @@ describe('among devices', () => {
     const [device, ...more] = openSync(a).devices();
     expect([device?.isReached, device?.isKeeper, more]).toEqual([false, false, []]);
     expect(Math.abs((device?.seenAt ?? 0) - closedAt)).toBeLessThan(2000);
-    expect(() => openSync({ closed: a.closed })).toThrow('no store');
+    expect(() => openSync({ closed: a.closed })).toThrow('not a store');
   });
 
   test.each(['now', 'visit'] as const)(
@@ -232,7 +232,7 @@ describe('with a keeper', () => {
       return stateOf(ann).keeper === 'connected';
     });
     expect([...messages]).toEqual([
-      expect.stringMatching(/^refused keeper .*no token \(401\)/),
+      expect.stringMatching(/^refused keeper .*did not return a token \(401\)/),
       expect.stringMatching(/^refused keeper .*has expired/),
     ]);
     expect([server.tokens, codesOf(ann)]).toEqual([['old', 'good'], []]);
@@ -308,7 +308,7 @@ describe('with a keeper', () => {
     await within(ann.put('cart', ['tea']));
     await pass(60_000);
     expect([server.tokens, stateOf(ann).keeper]).toEqual([[], 'none']);
-    await expect(server.tab({ keep: 7 as never })).rejects.toThrow('keep must be true, "auto", the token');
+    await expect(server.tab({ keep: 7 as never })).rejects.toThrow('keep must be true, "auto", a token');
   });
 });
 

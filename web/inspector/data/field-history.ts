@@ -75,7 +75,8 @@ export function originOf(entry: Entry, authors: Authors): Pick<FieldWrite, 'auth
 
 function reasonOf(winner: Entry, loser: Entry): string {
   if (loser.kind === 'lost') return 'a value stays as a conflict until an application has read it';
-  if (loser.kind !== winner.kind) return 'an edit wins over an unset or undo, then comes a creation, then initial data';
+  if (loser.kind !== winner.kind)
+    return 'an edit wins over an unset or undo, which wins over a creation, which wins over initial data';
   if (!isUsers(winner) || winner.kind === 'creation') return 'the earlier creation wins';
   return winner.stamp.time === loser.stamp.time
     ? 'with equal timestamps, the greater editor id wins'
@@ -94,7 +95,7 @@ function areConcurrent(stamps: readonly Stamp[], versions: readonly Item[]): boo
 }
 
 const elementsRule = 'The array has the additions and removals of all tabs.';
-const lostUpdate = 'If each meant to change the number by some amount, only one change counts: use increment.';
+const lostUpdate = 'If each tab meant to add to the number, only one change counts: use increment instead.';
 
 export function historyOf(item: MergedItem, name: string, authors: Authors): FieldHistory {
   const field = fieldIn(item, name);

@@ -198,7 +198,7 @@ test('an invalid item is a row with its reason, and an edit repairs it', async (
   const { store, cards, open, source } = await twoDevices();
   await within(store.bytes.put('card/2', new TextEncoder().encode('no JSON')));
   await until(() => source.rows().length === 2);
-  expect(source.rows()[0]).toMatchObject({ id: '2', problem: expect.stringContaining('no JSON object') });
+  expect(source.rows()[0]).toMatchObject({ id: '2', problem: expect.stringContaining('not a JSON object') });
   await within(new Draft(open, '2').save('{"title": "milk", "price": 100}'));
   expect(cards.get('2')).toEqual({ title: 'milk', price: 1 });
 });

@@ -48,5 +48,5 @@ export async function refuseBeforeUpgrade(database: IDBDatabase): Promise<never>
     transaction.objectStore('meta').put(new Uint8Array(recordBytes), 'probe');
     transaction.objectStore('meta').delete('probe');
   });
-  throw new StorageFailure('lost', 'the database is yet to be upgraded');
+  throw new StorageFailure('lost', 'the database has not been upgraded yet');
 }

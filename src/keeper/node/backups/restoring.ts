@@ -49,7 +49,7 @@ export class Restoring implements Disposable {
   constructor(folder: KeeperFolder) {
     const unlock = folder.lock(0, 'restore.lock');
     if (unlock === undefined)
-      throw new Error(`another restore or move writes to ${folder.path}: wait until it has ended`);
+      throw new Error(`another restore or move is writing to ${folder.path}: wait until it finishes`);
     this.#unlock = unlock;
     this.#folder = folder;
     for (const stage of ['drafts', 'incoming']) makeFolder(join(folder.path, stage));
@@ -91,7 +91,7 @@ export class Restoring implements Disposable {
     for (let waitedMs = 0; waiting().size > 0;) {
       if (waitedMs >= patienceMs)
         throw new Error(
-          `the server has not taken the rooms that wait in ${join(folder.path, 'incoming')}: see its log, or stop it and restore again`,
+          `the server has not picked up the rooms in ${join(folder.path, 'incoming')}: see its log, or stop it and restore again`,
         );
       const [ids, unlock] = [waiting(), folder.lock(0)];
       if (unlock !== undefined) await this.#merge(ids).finally(unlock);
@@ -141,7 +141,7 @@ export function targetsOf(copy: Copy, rooms: RoomFinder): { record: RoomRecord; 
   if (same.length === 0 && branches.length > 0)
     log(
       ids.join(),
-      `stays apart from ${branches.join(' and ')}: each has replaced the same invitation by a different one`,
+      `is not merged with ${branches.join(' and ')}: each has replaced the same invitation with a different one`,
     );
   if (same.length > 0 && !same.includes(copy.id)) log(copy.id, `the keeper has this room as ${same.join(' and ')}`);
   return { record, ids };

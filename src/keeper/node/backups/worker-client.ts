@@ -27,7 +27,9 @@ export class WorkerClient {
   constructor(url: string) {
     const { protocol, hostname = '', origin, pathname = '' } = URL.canParse(url) ? new URL(url) : {};
     if (protocol !== 'https:' && !(protocol === 'http:' && isLoopback(hostname)))
-      throw new Error("the Worker's URL must begin with https://, since the token and the rooms' secrets travel by it");
+      throw new Error(
+        "the Worker's URL must begin with https://, because the requests carry the token and the rooms' secrets",
+      );
     if (!/^[ -~]+$/.test(this.#token))
       throw new Error(
         "set the environment variable TABRING_OPERATOR_TOKEN to the Worker's secret of that name, in ASCII. For a keeper in Node.js, --data takes its folder",
@@ -132,7 +134,7 @@ export class WorkerClient {
     if (text.startsWith('keeper: ')) throw new Error(text.slice('keeper: '.length).trim());
     const advice =
       status === 429 || status >= 500
-        ? 'see its log, and whether the Cloudflare plan is used up'
+        ? 'see its log, and check whether the Cloudflare plan is used up'
         : 'give the URL of a Worker with "tabring/cloudflare/keeper". For a keeper in Node.js, --data takes its folder';
     throw new Error(`${this.path} answers ${status}: ${advice}`);
   }

@@ -39,7 +39,7 @@ export async function checkRoom(from: KeeperFolder, to: KeeperFolder, paths: rea
     if (!existsSync(target) || (await sha256Of(source)) === (await sha256Of(target))) continue;
     const [id] = basename(file).split('.');
     throw new Error(
-      `both folders have the room ${id}, with different files: delete the outdated one by "tabring forget ${id} --data DIR"`,
+      `both folders have the room ${id}, with different files: delete the outdated one with "tabring forget ${id} --data DIR"`,
     );
   }
 }

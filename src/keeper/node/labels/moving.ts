@@ -32,7 +32,7 @@ export const unfinishedMove = (folder: KeeperFolder): Move | undefined =>
   existsSync(notePath(folder)) ? parseJson(moveSchema, readFileSync(notePath(folder), 'utf8')) : undefined;
 
 export const adviceOn = ({ labels, from, to }: Move): string =>
-  `a move has not ended, and no keeper takes its rooms. If it no longer runs, repeat "tabring move ${labels} --data ${from} --to ${to}"`;
+  `a move is unfinished, so no keeper serves its rooms. If it is no longer running, repeat "tabring move ${labels} --data ${from} --to ${to}"`;
 
 /** In either direction. */
 const isSame = (one: Move, other: Move): boolean =>
@@ -83,7 +83,7 @@ export async function moveLabels(
 function lock(folder: KeeperFolder): Disposable {
   const unlock = folder.lock(0, 'restore.lock');
   if (unlock === undefined)
-    throw new Error(`another move or restore writes to ${folder.path}: wait until it has ended`);
+    throw new Error(`another move or restore is writing to ${folder.path}: wait until it finishes`);
   return {
     [Symbol.dispose]() {
       unlock();
@@ -125,5 +125,7 @@ async function relabel(folder: KeeperFolder, labels: Labels): Promise<void> {
     if (report?.labels === labels.text && report.at > since) return;
     await wait(lookMs);
   }
-  throw new Error(`the server of ${folder.path} has not taken its new labels: see its log. Then repeat this command`);
+  throw new Error(
+    `the server of ${folder.path} has not picked up its new labels: see its log. Then repeat this command`,
+  );
 }

@@ -61,7 +61,7 @@ export class OwnLabels {
 
   refusalOf(name: string): Error {
     return new Error(
-      `its label is ${labelOf(name)}, and this keeper has ${this.#labels.text}: let the proxy send it to the keeper of that label`,
+      `its label is ${labelOf(name)}, and this keeper has ${this.#labels.text}: make the proxy send it to the keeper of that label`,
     );
   }
 }

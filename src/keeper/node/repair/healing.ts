@@ -46,11 +46,11 @@ export class Healing {
       const aside = pathAt(folder, 'aside', draft);
       this.#log(
         id,
-        `its file is damaged (${damage}), and goes to ${aside}. The keeper has saved ${saved}; devices refill the room`,
+        `its file is damaged (${damage}), and is being moved to ${aside}. The keeper has saved ${saved}; devices refill the room`,
       );
     } catch (error) {
       throw new Error(
-        `${path} is damaged, and cannot be healed (${Object(error).code === 'ENOSPC' ? 'the disk is full' : messageOf(error)}): see to the disk`,
+        `${path} is damaged, and cannot be repaired (${Object(error).code === 'ENOSPC' ? 'the disk is full' : messageOf(error)}): check the disk`,
       );
     } finally {
       // A killed server may have left one, too.
@@ -77,7 +77,7 @@ async function provenDamage(path: string): Promise<string | undefined> {
 export function healRecord(folder: KeeperFolder, id: string, log: Log): RoomRecord | undefined {
   const record = folder.spareRecord(id);
   if (record === undefined) return undefined;
-  log(id, 'its record is damaged: the keeper goes on with the spare copy');
+  log(id, 'its record is damaged: the keeper uses the spare copy');
   try {
     folder.save(id, record);
   } catch (error) {

@@ -58,16 +58,16 @@ export async function mergeRooms(
   for (const old of earlier('drafts')) discard(old);
   if (earlier('aside').reduce((sum, each) => sum + bytesOf(each), 0) >= asideMax * roomBytes)
     throw new Error(
-      `must set its file aside, but its earlier files take too much space: move or delete ${join(folder.path, 'aside', room.id)}.*-merged, and the room opens again`,
+      `must set its file aside, but its earlier files take too much space: to reopen the room, move or delete ${join(folder.path, 'aside', room.id)}.*-merged`,
     );
   const draft = newReplacement(folder, 'drafts', room.id, 'merged');
   await mergeFiles(sources, draft.files.databasePath(room.id));
   renew(draft);
   submit(folder, draft);
   const what = isDoubted
-    ? 'was open to an invitation that is revoked, and leaves out the changes of that time. If data is missing that only the keeper had, run "tabring restore" again'
+    ? 'was accessible with a revoked invitation, so it leaves out the changes from that period. If data that only the keeper had is missing, run "tabring restore" again'
     : 'was kept twice, and is one room again';
-  return `${what}. Its earlier file goes to ${pathAt(folder, 'aside', draft)}`;
+  return `${what}. Its earlier file is being moved to ${pathAt(folder, 'aside', draft)}`;
 }
 
 /** The room must be closed. If the merge fails, the room stays as it is, and its backups return to "drafts", where the command sees them. */

@@ -21,9 +21,7 @@ export async function snapshot(source: string, target: string): Promise<string> 
     requireSound(target, source);
     return stamp;
   }
-  throw new Error(
-    `${source} changes all the time, and its server admits no reader: start that server again, with this version`,
-  );
+  throw new Error(`${source} keeps changing, and its server allows no readers: restart that server with this version`);
 }
 
 function vacuum(source: string, target: string): void {

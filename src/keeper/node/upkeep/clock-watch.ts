@@ -24,7 +24,7 @@ export class ClockWatch {
     if (Math.abs(ms) > jumpMs) {
       this.#jumpedAt = Date.now();
       console.log(
-        `${new Date().toISOString()} the clock has moved by ${Math.round(ms / dayMs)} days since the keeper last ran: the ages of earlier days and unused rooms count from now`,
+        `${new Date().toISOString()} the clock has moved by ${Math.round(ms / dayMs)} days since the keeper last ran: the ages of snapshots and unused rooms count from now`,
       );
     }
     return this.#jumpedAt;

@@ -5,7 +5,7 @@ import { counted } from '../../../node/commands/output.ts';
 /** With less, the disk counts as full: a photo no longer fits. */
 const leastFreeBytes = 1_000_000;
 
-const fullDisk = 'its disk is full, so rooms can be read and take no writes: free some space';
+const fullDisk = 'its disk is full, so rooms are read-only: free some space';
 
 /** Infinite if the file system does not say. */
 function freeBytes(path: string): number {
@@ -21,11 +21,11 @@ function freeBytes(path: string): number {
 export function diskProblem(path: string, refusal?: unknown): string | undefined {
   const { code = 'an error' } = Object(refusal);
   if (code === 'ENOSPC' || code === 'EDQUOT' || freeBytes(path) < leastFreeBytes) return fullDisk;
-  return refusal === undefined ? undefined : `its folder takes no writes (${code}): see the server's log`;
+  return refusal === undefined ? undefined : `its folder is not writable (${code}): see the server's log`;
 }
 
 export const roomsProblem = (failed: number): string | undefined =>
   failed === 0 ? undefined : `it cannot store ${counted(failed, 'room')}: "tabring status" says why`;
 
 export const atLimit =
-  'this room is at its limit, and takes no new values: raise TABRING_KEEPER_ROOM_BYTES, or delete keys';
+  'this room is at its limit, and accepts no new values: raise TABRING_KEEPER_ROOM_BYTES, or delete keys';

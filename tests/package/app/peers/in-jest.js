@@ -17,7 +17,7 @@ test(
   'a rejection without a handler fails its history',
   async () => {
     const actions = { add: () => void Promise.reject(new Error('lost')) };
-    await expect(search({ ...right, actions })).rejects.toThrow(/without a handler has thrown .*lost/);
+    await expect(search({ ...right, actions })).rejects.toThrow(/without a handler threw .*lost/);
   },
   timeoutMs,
 );

@@ -15,4 +15,4 @@ const listWith = (merge) => ({
 
 export const right = listWith((siblings) => new Set(siblings.flat()));
 export const wrong = listWith((siblings) => siblings[0] ?? []);
-export const report = /Shrinking has left 5 of its 12 steps.*DROPPED "item 7"/s;
+export const report = /Shrinking left 5 of its 12 steps.*DROPPED "item 7"/s;
