@@ -43,7 +43,7 @@ test('[OVR-1] a request is refused only if it would wait over the bound of bytes
   admission.check(50);
   expect(() => admission.check(51)).toThrow(OverloadedError);
   enter('c', 50);
-  expect(() => admission.check(1)).toThrow(/1 requests .* 50 bytes/);
+  expect(() => admission.check(1)).toThrow(/1 requests .*\(50 bytes\)/);
   admission.leave(1);
   admission.check(1);
 });
