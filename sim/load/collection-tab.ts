@@ -18,7 +18,8 @@ import {
 } from '../../src/core/dynamo/version/state.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { PrefixStatus } from '../../src/core/messages/prefix-messages.ts';
-import { type Call, type DuePut, WriteOrder, type Writer } from '../../src/store/requests/write-order.ts';
+import type { Call, Writer } from '../../src/store/requests/call.ts';
+import { type DuePut, WriteOrder } from '../../src/store/requests/write-order.ts';
 import { decodeToken, encodeToken } from '../../src/wire/token.ts';
 import type { Host } from '../world/host.ts';
 import type { WriteOperation } from '../world/operation-log.ts';
@@ -65,8 +66,12 @@ export class CollectionTab {
   readonly #session: ClientSession;
   readonly #listener: TabListener;
   readonly #model: CollectionModel<Call>;
-  readonly #order = new WriteOrder<Writer>();
-  readonly #writer: Writer = { isBusy: (key, unsavedMax) => this.#model.isBusy(key.slice(prefix.length), unsavedMax) };
+  readonly #order = new WriteOrder<Writer>((puts) => {
+    for (const put of puts) this.#leave(put);
+  });
+  readonly #writer: Writer = {
+    isBusy: (key, isPageEnding) => this.#model.isBusy(key.slice(prefix.length), isPageEnding),
+  };
   readonly #watch: number;
   /** The edits that have not ended. */
   readonly #pending = new Map<Call, ItemEdit>();
@@ -138,7 +143,10 @@ export class CollectionTab {
   #watched(reply: ClientReply): void {
     if (!this.#isOpen) return;
     if (reply.kind !== 'prefix') return this.#world.report('PREFIX-9', `a watch has ended with ${reply.kind}`);
-    for (const [key, state] of reply.changes) this.#model.watched(key, versionsOf(key, state.live, state));
+    for (const [key, state] of reply.changes) {
+      this.#model.watched(key, versionsOf(key, state.live, state));
+      this.#order.progressed(key, this.#writer);
+    }
     const was = this.status;
     this.status = reply.status;
     this.hasOpened ||= !reply.isReading;
@@ -148,8 +156,7 @@ export class CollectionTab {
 
   #send(): void {
     const { wall } = this.host.clock;
-    const { requests, wakeAt } = this.#order.take(wall);
-    for (const due of requests.flatMap(({ puts }) => puts)) this.#leave(due);
+    const wakeAt = this.#order.take(wall);
     if (this.#hasTimer || !Number.isFinite(wakeAt)) return;
     this.#hasTimer = true;
     this.#world.after(Math.max(1, Math.ceil(wakeAt - wall)), () => {
@@ -171,7 +178,7 @@ export class CollectionTab {
     const edit = this.#pending.get(call);
     if (edit) edit.isAcknowledged = isAcknowledged;
     this.#pending.delete(call);
-    this.#order.end(call);
+    this.#order.withdraw(call);
   }
 
   #put(put: ItemPut): void {
@@ -209,6 +216,7 @@ export class CollectionTab {
       this.#world.mark('item put again');
       this.#put(put);
     } else for (const call of this.#model.failed(put).failed) this.#end(call, false);
+    this.#order.progressed(put.key, this.#writer);
     this.#send();
   }
 }

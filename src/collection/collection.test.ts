@@ -3,7 +3,8 @@ import { expect, test, vi } from 'vitest';
 import { ClosedError, KeyError, StorageError, UnknownOutcomeError, UnreachableError } from '../api/errors.ts';
 import { nextTask } from '../async/next-task.ts';
 import { limits } from '../core/limits.ts';
-import { orderLimits, WriteOrder } from '../store/requests/write-order.ts';
+import { pauseLimits } from '../store/requests/pauses.ts';
+import { WriteOrder } from '../store/requests/write-order.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
 import { MissingItemError } from './errors.ts';
@@ -139,7 +140,7 @@ test('rapid edits keep every letter, and make far fewer puts than letters', asyn
   const edits = [];
   for (const letter of text) {
     edits.push(todos.patch('1', { title: todos.get('1')?.title + letter }));
-    await vi.advanceTimersByTimeAsync(orderLimits.pauseMinMs / 5);
+    await vi.advanceTimersByTimeAsync(pauseLimits.minMs / 5);
     // Each keystroke is a task of its own.
     await nextTask();
   }
@@ -157,7 +158,7 @@ test('an edit that has awaited a receipt is put without a pause', async () => {
     for (let count = 0; count < 20; count++) await todos.increment('1', 'likes');
   };
   await within(edits());
-  const wakeTimes = new Set(ready.mock.results.map(({ value }) => value.wakeAt));
+  const wakeTimes = new Set(ready.mock.results.map(({ value }) => value));
   ready.mockRestore();
   expect([...wakeTimes]).toEqual([Number.POSITIVE_INFINITY]);
   expect(todos.get('1')?.likes).toBe(20);

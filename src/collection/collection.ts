@@ -16,7 +16,7 @@ import type { ItemConflicts } from '../store/extensions/item-conflicts.ts';
 import type { DeleteListener, OpenCollection } from '../store/extensions/open-collection.ts';
 import { upkeepOf } from '../store/extensions/upkeep.ts';
 import { attachmentsOf, itemConflictsOf } from '../store/internals.ts';
-import type { Call, CallKind } from '../store/requests/write-order.ts';
+import type { Call, CallKind } from '../store/requests/call.ts';
 import type { Writes } from '../store/requests/writes.ts';
 import { checkKey } from '../store/validation.ts';
 import type { Collection, CollectionOptions, CollectionSnapshot, EditOptions, SetOptions } from './api.ts';

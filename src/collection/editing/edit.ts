@@ -2,7 +2,7 @@
  * The edits of an item. Each applies in two ways: here to plain fields, for what the tab shows at once, and to the item, for the put
  * (apply-edit.ts). The invariant: both ways give the same fields, unless the item has an entry that the edit's author could not see.
  */
-import type { CallKind } from '../../store/requests/write-order.ts';
+import type { CallKind } from '../../store/requests/call.ts';
 import { MissingItemError } from '../errors.ts';
 import { isAppend, withElement, withoutElement } from '../item/arrays.ts';
 import { differingFields, type Fields, fieldOf, patched } from '../json.ts';

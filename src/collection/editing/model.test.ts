@@ -150,7 +150,7 @@ test('two puts of an item may be under way at once', () => {
   const [a] = tabsWith(tea);
   const first = a.begin(increment('likes'));
   a.queue(increment('likes'), 'second');
-  expect([a.model.isBusy(id, 1), a.model.isBusy(id, 2)]).toEqual([true, false]);
+  expect([a.model.isBusy(id, false), a.model.isBusy(id, true)]).toEqual([true, false]);
   for (const put of [...a.send().puts, first]) {
     a.model.stored(put, a.store(put));
     expect(a.item?.likes).toBe(2);

@@ -312,17 +312,17 @@ export class CollectionModel<Ticket> {
   }
 
   /**
-   * Whether the item's next put must wait for earlier ones, of which `unsavedMax` may be unsaved with it. Puts merge, but a delete needs the
-   * context of the put before it, and the reverse.
+   * Whether the item's next put must wait for an unsaved one. If the page is ending, only a delete makes it wait: puts merge, but a delete
+   * needs the context of the put before it, and the reverse.
    */
-  isBusy(id: string, unsavedMax: number): boolean {
+  isBusy(id: string, isPageEnding: boolean): boolean {
     const editing = this.#editing.get(id);
     if (!editing?.flights.length) return false;
     const flights = unsavedOf(editing);
     if (flights.length === 0) return false;
     const hasDelete =
       flights.some(({ text }) => text === undefined) || editing.queue.some(({ edit }) => edit.kind === 'delete');
-    return hasDelete || flights.length >= unsavedMax;
+    return hasDelete || !isPageEnding;
   }
 
   /**

@@ -7,7 +7,7 @@ import { UnreachableError } from '../../api/errors.ts';
 import type { Context } from '../../api/request-options.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import { hasSeen } from '../../store/requests/answers.ts';
-import type { Call } from '../../store/requests/write-order.ts';
+import type { Call } from '../../store/requests/call.ts';
 import type { Editor, EditPut, Writes } from '../../store/requests/writes.ts';
 import type { CollectionSnapshot } from '../api.ts';
 import type { Edit } from '../editing/edit.ts';
@@ -166,9 +166,9 @@ export class CollectionDriver implements Editor {
         for (const [key, versions] of changes) {
           if (this.model.isNewsToQueue(key, versions)) this.#writes.beforeNews(key, this);
           this.model.watched(key, versions);
+          if (this.model.pending > 0) this.#writes.progressed(key, this);
         }
         this.#setStatus(status);
-        if (this.model.pending > 0) this.#writes.progressed();
         for (const [key, { error, values }] of changes)
           if (error && values.length > 0) this.#events.siblingLeftOut(error, this.#idOf(key));
         // The loop keeps its last result until the next one comes, and the first one has all values.
@@ -195,9 +195,9 @@ export class CollectionDriver implements Editor {
 
   // For the store's writes
 
-  isBusy(key: string, unsavedMax: number): boolean {
+  isBusy(key: string, isPageEnding: boolean): boolean {
     const id = this.#idOf(key);
-    return this.model.isBusy(id, unsavedMax) || (Number.isFinite(unsavedMax) && this.#rechecked.has(id));
+    return this.model.isBusy(id, isPageEnding) || (!isPageEnding && this.#rechecked.has(id));
   }
 
   putsOf(key: string, calls: readonly Call[], time: number): readonly EditPut[] {
@@ -237,7 +237,7 @@ export class CollectionDriver implements Editor {
   #stored(put: ItemPut, receipt: Receipt): void {
     const calls = this.model.stored(put, receipt.context);
     if (this.model.hasChanged) this.publish();
-    this.#writes.progressed(true);
+    this.#writes.progressed(put.key, this, true);
     for (const call of calls) this.#events.succeeded(call, receipt);
   }
 
@@ -254,7 +254,7 @@ export class CollectionDriver implements Editor {
     }
     if (isInvalid) failed.push(...this.model.dropQueued([put.id]));
     this.publish();
-    this.#writes.progressed();
+    this.#writes.progressed(put.key, this);
     for (const call of failed) this.#events.failed(call, error);
   }
 }

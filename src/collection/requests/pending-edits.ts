@@ -1,6 +1,6 @@
 /** The edits of a collection that have not ended, as their callers wait for them. The invariant: each ends once, and then ends its call. */
 import type { Receipt } from '../../api/api.ts';
-import type { Call } from '../../store/requests/write-order.ts';
+import type { Call } from '../../store/requests/call.ts';
 import type { Writes } from '../../store/requests/writes.ts';
 
 /** Undefined if there was nothing to write. */

@@ -28,10 +28,10 @@ import type { Edge } from '../edge/edge.ts';
 import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { checkKey, encodedBy } from '../validation.ts';
 import { expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
+import type { Call } from './call.ts';
 import { PendingDeletes } from './pending-deletes.ts';
 import { Repeats, repeatTime } from './repeats.ts';
 import { Session } from './session.ts';
-import type { Call } from './write-order.ts';
 import { type EditPut, Writes } from './writes.ts';
 
 /** `isBulk` marks the requests of `putMany`, `getMany`, an export or an import ([PAGE-1], [BATCH-1]). */

@@ -8,7 +8,7 @@
 import { covers, type Seen, without } from '../../core/dynamo/version/seen.ts';
 import { type KeyContext, versionAt } from '../../core/dynamo/version/state.ts';
 import type { Dot } from '../../core/ids.ts';
-import type { Call } from './write-order.ts';
+import type { Call } from './call.ts';
 
 export interface NamedWrite {
   readonly call: number;

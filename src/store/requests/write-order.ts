@@ -1,170 +1,116 @@
 /**
- * Numbers each write call of a store, and decides when it leaves for the node. It has no promises, timers or clock: writes.ts drives it
- * in a store, and the simulator drives it too. A call waits only for what it depends on.
+ * Decides when the edits of a store's collections leave for the node. It has no promises, timers or clock: writes.ts drives it in a store,
+ * and the simulator drives it too.
  *
- *   plain put      ──────────────────────────────────────────────────────────────────► leaves
- *   update         ─► its turn ──────────────────────────────────────────────────────► leaves
- *   plain delete   ─► its turn, if it reads ─────────────────────────► earlier edits ─► leaves
- *   edit           ─► its turn ─► shows ─► its burst ─► its cohort ──► earlier edits, if it is a delete ─► leaves
- *                                                     └► the backlog ┘
+ * A *burst* is the edits that are called with no `await` between them. It leaves whole, and `#mayLeave` lists what it waits for. A burst of
+ * too many items is cut into several, which form the *backlog*. The edits of an item that leave together share a put.
  *
- * - A *line* has the calls of one writer for one key. They take turns, and its edits that are due share a put.
- * - A *burst* is the edits that were called with no `await` between them. It is due when all of them show.
- * - A *cohort* is the bursts that share a line. It leaves as one request, when one line has no pause, and none an unsaved put.
- * - The *backlog* has the lines of bursts that are too large for a cohort. They leave as the disk saves those before them.
- *
- * The invariants: no edit that shows waits for the network. No delete leaves before an earlier edit that shows.
+ * The invariants:
+ * - No edit that shows waits for the network. No delete leaves before an earlier write that shows.
+ * - A burst waits only for earlier bursts, so there are no cycles.
+ * - A burst that cannot leave registers with its obstacle, and is checked again only when that changes. So `take` costs what is due.
  */
+import { ByWriterAndKey, Call, type CallKind, type Writer } from './call.ts';
+import { Pauses, pauseLimits } from './pauses.ts';
+import { SortedQueue } from './sorted-queue.ts';
 
-import { appended } from '../../core/basics/appended.ts';
-
-/** Times are in ms. */
 export const orderLimits = {
-  /** After a put, an item pauses for as long as its bytes take at this rate. Edits that are made meanwhile share the next put. */
-  itemBytesPerMs: 32,
-  pauseMinMs: 32,
-  pauseMaxMs: 500,
-  /** The most items of a burst that share a commit, and the most puts of the backlog that are unsaved. */
+  /** The most items of a burst. The backlog waits while so many of its puts are unsaved. */
   putsAtOnce: 256,
-  /** [PAGE-1] If so many puts leave together, they share pages. */
+  /** If so many puts leave together, they count as an import. */
   putsInBulk: 32,
-  /** How long other calls wait for an edit that does not show yet. A schema may never answer. */
+  /** How long other calls wait for an edit that does not show yet, in ms. A schema may never answer. */
   checkMs: 500,
 } as const;
 
-/** A `value` needs nothing that is stored. A `change` needs its item. */
-export type CallKind = 'value' | 'change' | 'delete';
-
-/** A source of edits, which makes their puts only when they leave. */
-export interface Writer {
-  /** Whether the key's next put must wait for earlier ones. It must if `unsavedMax` of them are not on the disk yet. */
-  isBusy(key: string, unsavedMax: number): boolean;
-}
-
-/** `hurried`: pauses and the backlog's pace do not count. `last`: the page may end, so whatever can leave does. */
+/** `hurried`: pauses and the backlog's pace do not count. `last`: the page may end, so every edit that can leave does. */
 export type Haste = 'calm' | 'hurried' | 'last';
 
-/** Only `number`, `key`, `kind` and `initial` are for other files. */
-export class Call {
-  readonly number: number;
-  readonly line: Line;
-  kind: CallKind;
-  stage: 'called' | 'shown' | 'due' | 'left' | 'ended' = 'called';
-  /** Its place before deletes: its number, unless it has taken too long to show. */
-  place: number;
-  burst: Burst | undefined;
-  start: (() => void) | undefined;
-  /** The item that this edit creates first if there is none. A change may get it from a later value ([COLL-40]). */
-  initial: object | undefined;
-  /** The earlier changes that this value has passed. */
-  passed: Call[] | undefined;
-
-  constructor(number: number, kind: CallKind, line: Line) {
-    this.number = number;
-    this.place = number;
-    this.kind = kind;
-    this.line = line;
-  }
-
-  get key(): string {
-    return this.line.key;
-  }
-}
-
-class Line {
-  readonly key: string;
-  /** Undefined for plain calls. */
-  readonly writer: Writer | undefined;
-  /** The number of its calls that have not ended. */
-  size = 0;
-  /** The call that has its turn, and those behind it. */
-  turn: Call | undefined;
-  behind: Call[] | undefined;
-  isStarting = false;
-  /** Whether the call that has its turn waits for other nodes. */
-  isAsking = false;
-  /** The edits that have not left, in the order in which they have shown. The first `due` of them make the next put. */
-  shown: Call[] = [];
-  due = 0;
-  cohort: Cohort | undefined;
-  /** Set in the backlog. The put gets this time, so that the wait does not change how it merges ([COLL-6]). */
-  dueAt: number | undefined;
-
-  constructor(key: string, writer: Writer | undefined) {
-    this.key = key;
-    this.writer = writer;
-  }
-
-  /** The place of the delete, if the next put is one. */
-  get deleteAt(): number | undefined {
-    const last = this.due > 0 ? this.shown[this.due - 1] : undefined;
-    return last?.kind === 'delete' ? last.place : undefined;
-  }
-}
-
-interface Burst {
-  readonly number: number;
-  readonly calls: Call[];
-  /** Its calls that do not show yet. */
-  readonly awaited: Set<Call>;
-  isLarge: boolean;
-}
-
-interface Cohort {
-  readonly lines: Set<Line>;
-  since: number;
-}
-
 /** The edits for one put. */
-export interface DuePut<W> {
+export interface DuePut<W extends Writer> {
   readonly writer: W;
   readonly key: string;
-  readonly calls: readonly Call[];
-  readonly time: number;
+  readonly calls: Call[];
+  /** In the backlog, this is the time of the call, so that the wait does not change how the put merges ([COLL-6]). */
+  time: number;
 }
 
-/** Puts for one commit. Those in bulk share pages, and single puts pass them ([PAGE-1], [OVR-1]). */
-export interface DueRequest<W> {
-  readonly puts: readonly DuePut<W>[];
-  readonly isBulk: boolean;
+/** Makes these puts, and gives them to the node for one commit. `isBulk`: they are part of an import, which single edits pass. */
+type Send<W extends Writer> = (puts: readonly DuePut<W>[], isBulk: boolean) => void;
+
+/** A key of one writer, while it has edits in bursts. */
+interface Item<W extends Writer> {
+  readonly writer: W;
+  readonly key: string;
+  /** The number of those edits. */
+  edits: number;
+  /** Those that show, in the order in which they have shown. */
+  readonly shown: Call[];
+  /** The last burst that must share a commit with other items. Later bursts cannot take its edits along. */
+  lastShared?: Burst<W>;
+  /** The bursts that wait for the item's unsaved put. */
+  waiters?: Set<Burst<W>>;
 }
 
-export interface Leaving<W> {
-  /** In the order in which the node must get them. */
-  readonly requests: readonly DueRequest<W>[];
-  /** The plain deletes and the reads that follow these requests. */
-  readonly followers: readonly (() => void)[];
-  /** When to call `take` again, if nothing else happens. */
-  readonly wakeAt: number;
-}
+class Burst<W extends Writer> {
+  /** Its place among the calls of the store. */
+  readonly number: number;
+  /** Its edits that have not left. */
+  readonly edits = new Map<Call, Item<W>>();
+  /** How many of them do not show yet. */
+  unshown = 0;
+  /** Undefined while it takes further edits. */
+  endedAt: number | undefined;
+  isBacklog = false;
+  /** Whether later deletes wait for it. */
+  hasWrite = true;
+  /** Set once it no longer waits for a pause. */
+  isDue = false;
+  /** The earlier bursts that it must not pass, and the later ones that wait for it. */
+  earlier: Burst<W>[] = [];
+  waiters: Set<Burst<W>> | undefined;
 
-const never = Number.POSITIVE_INFINITY;
+  constructor(number: number) {
+    this.number = number;
+  }
+}
 
 export class WriteOrder<W extends Writer> {
+  readonly #send: Send<W>;
+  readonly #pauses = new Pauses();
   #count = 0;
-  readonly #lines = new Map<string, Line[]>();
-  /** The burst of the code that runs now, and the earlier ones that are not due. */
-  #burst: Burst | undefined;
-  readonly #bursts = new Set<Burst>();
-  readonly #cohorts = new Set<Cohort>();
-  readonly #backlog = { writes: new Set<Line>(), deletes: new Set<Line>() };
-  /** The lines that have left the backlog, and may not be saved yet. */
-  #saving: Line[] = [];
-  /** The edits that deletes wait for, by their place. The backlog's deletes are not among them: a cohort's write may hold those up. */
-  readonly #unsent = new Set<Call>();
-  /** The edits that did not show by the end of their burst, each with the time until which others wait for it. */
-  readonly #late = new Map<Call, number>();
-  readonly #plainDeletes = new Map<Call, () => void>();
-  readonly #reads = new Set<{ calls: Call[]; until: number; start: () => void }>();
-  /** By key, the end of the pause after its last put. */
-  readonly #pauses = new Map<string, number>();
-  #lastSentAt = 0;
+  readonly #items = new ByWriterAndKey<Item<W>>();
+  readonly #burstOf = new Map<Call, Burst<W>>();
+  /** The bursts that have not left, in call order. */
+  readonly #bursts = new Set<Burst<W>>();
+  /** The bursts of the code that runs now, and the keys in the last of them. */
+  readonly #open: Burst<W>[] = [];
+  readonly #openKeys = new Set<string>();
+  /** The bursts that the next `take` checks. */
+  readonly #toCheck = new Set<Burst<W>>();
+  /** The puts of the next request. */
+  readonly #leaving = new Map<Item<W>, DuePut<W>>();
 
-  /** Whether `take` has anything to decide. */
+  readonly #backlog: Burst<W>[] = [];
+  /** The keys whose puts have left the backlog, and are not saved yet. */
+  readonly #saving = new Set<string>();
+  /** By time, the bursts that wait for a pause, and those that wait for a schema. */
+  readonly #paused = new SortedQueue<Burst<W>>();
+  readonly #unshown = new SortedQueue<Burst<W>>();
+  /** The bursts up to this number wait for no pause. */
+  #hurriedUpTo = 0;
+  /** By number, the bursts that may have writes, and the deletes that wait for them. */
+  readonly #writes = new SortedQueue<Burst<W>>();
+  readonly #deletes = new SortedQueue<Burst<W>>();
+  readonly #plainDeletes = new SortedQueue<() => void>();
+
+  constructor(send: Send<W>) {
+    this.#send = send;
+  }
+
+  /** Whether an edit has yet to leave. */
   get isWaiting(): boolean {
-    const { writes, deletes } = this.#backlog;
-    const edits = this.#bursts.size + this.#cohorts.size + writes.size + deletes.size + this.#late.size;
-    return this.#burst !== undefined || edits + this.#plainDeletes.size + this.#reads.size > 0;
+    return this.#bursts.size > 0;
   }
 
   /** For a call that is made now, and whose writes begin later. */
@@ -172,421 +118,279 @@ export class WriteOrder<W extends Writer> {
     return ++this.#count;
   }
 
-  /** A call with a `writer` is an edit. */
+  /** A call with a `writer` is an edit, and joins the present burst. */
   begin(key: string, kind: CallKind, writer?: W, number = this.nextNumber()): Call {
-    const call = new Call(number, kind, this.#lineOf(key, writer));
-    call.line.size += 1;
-    if (writer === undefined) return call;
-    this.#joinBurst(call).awaited.add(call);
-    this.#unsent.add(call);
+    const call = new Call(number, key, kind, writer);
+    if (writer) this.#join(call);
     return call;
   }
 
-  /** The call has succeeded or failed. */
-  end(call: Call): void {
-    const { line, stage } = call;
-    if (stage === 'ended') return;
-    const at = stage === 'shown' || stage === 'due' ? line.shown.indexOf(call) : -1;
-    if (at !== -1) line.shown.splice(at, 1);
-    if (at !== -1 && at < line.due) line.due -= 1;
-    if (at !== -1 && line.due === 0) this.#withdraw(line);
-    if (stage === 'called' && line.behind?.includes(call)) line.behind.splice(line.behind.indexOf(call), 1);
-    this.#plainDeletes.delete(call);
-    this.#leave(call);
-    call.stage = 'ended';
-    line.size -= 1;
-    if (line.size === 0) this.#forget(line);
-  }
-
-  hasPlainCall(key: string): boolean {
-    return this.#lines.get(key)?.some(({ writer }) => writer === undefined) ?? false;
-  }
-
-  // Turns
-
-  /** Calls `start` when the earlier calls of the line have had their turns. An edit's turn ends when it shows, a plain call's when it ends. */
-  inTurn(call: Call, start: () => void): void {
-    const { line } = call;
-    call.start = start;
-    if (line.turn === undefined && !line.behind?.length) {
-      line.turn = call;
-      return start();
-    }
-    line.behind ??= [];
-    line.behind.push(call);
-    if (line.isAsking && line.turn) this.ask(line.turn);
-  }
-
-  /**
-   * A change lacks its item, and wants to ask other nodes. A later value must not wait for that, so it passes the change, now or when it is
-   * called. The change then starts again behind it, unless it is replaced. A value with `initial` lends that to the change instead, which starts
-   * again at once. Returns whether the change may ask.
-   */
-  ask(call: Call): boolean {
-    const { line } = call;
-    const value = line.behind?.find(({ kind }) => kind === 'value');
-    line.isAsking = value === undefined;
-    if (value === undefined) return true;
-    if (value.initial && line.behind?.find(({ kind }) => kind !== 'change') === value) {
-      call.initial = value.initial;
-      call.start?.();
-      return false;
-    }
-    value.passed ??= [];
-    value.passed.push(call);
-    this.#endTurn(call);
-    return false;
-  }
-
-  /** The other nodes have answered. Returns false if the change no longer waits for that. */
-  answered(call: Call): boolean {
-    const isAsking = call.line.turn === call && call.line.isAsking;
-    if (isAsking) call.line.isAsking = false;
-    return isAsking;
-  }
-
-  /** The value takes the place of the changes that it has passed. Returns them: they get no turn and no put. */
-  replace(value: Call): readonly Call[] {
-    const { passed = [] } = value;
-    value.passed = undefined;
-    for (const call of passed) this.#leave(call);
-    return passed;
-  }
-
-  /** An edit shows, and needs a put. With `isPaced` false, that put waits for no pause. */
+  /** An edit shows, and needs a put. If it is in no burst, it joins the present one. With `isPaced` false, it ends its item's pause. */
   show(call: Call, isPaced: boolean): void {
-    const { line, stage } = call;
-    if (!isPaced) this.#pauses.delete(line.key);
-    this.#late.delete(call);
-    if (call.burst) call.burst.awaited.delete(call);
-    else this.#joinBurst(call);
-    if (!this.#unsent.has(call)) call.place = this.nextNumber();
-    this.#unsent.add(call);
-    call.stage = 'shown';
-    call.start = undefined;
-    line.shown = appended(line.shown, call);
-    if (stage === 'called') this.#endTurn(call);
+    const burst = this.#burstOf.get(call) ?? this.#join(call);
+    call.stage = 'waiting';
+    burst.edits.get(call)?.shown.push(call);
+    if (--burst.unshown === 0) this.#toCheck.add(burst);
+    if (!isPaced) this.#pauses.skip(call.key);
   }
 
-  /** An edit needs no put of its own. */
-  skip(call: Call): void {
-    this.#leave(call);
-  }
-
-  #leave(call: Call): void {
-    call.stage = 'left';
-    this.#unsent.delete(call);
-    this.#late.delete(call);
-    leaveBurst(call);
-    this.#endTurn(call);
-  }
-
-  #endTurn(call: Call): void {
-    const { line, passed } = call;
-    if (line.turn !== call) return;
-    line.turn = undefined;
-    line.isAsking = false;
-    call.passed = undefined;
-    if (passed) line.behind = [...passed, ...(line.behind ?? [])];
-    // Most turns end within `start`. A loop keeps the stack flat.
-    if (line.isStarting) return;
-    line.isStarting = true;
-    while (line.turn === undefined && line.behind?.length) startNext(line);
-    line.isStarting = false;
-  }
-
-  // Plain deletes and reads
-
-  /** Whether an earlier edit has yet to leave. */
-  isEarly(plainDelete: Call): boolean {
-    return this.#firstUnsent() < plainDelete.place;
-  }
-
-  /** `send` is among the followers once the delete is not early. Meanwhile, the edits before it skip their pauses. */
-  afterEdits(plainDelete: Call, send: () => void): void {
-    this.#plainDeletes.set(plainDelete, send);
-  }
-
-  /**
-   * A read of a key, or of all keys with a prefix, follows their calls that wait for other keys. Returns false if there are none.
-   * Otherwise `start` is among the followers when they have left, or after `checkMs`.
-   */
-  beforeRead(key: string, isPrefix: boolean, now: number, start: () => void): boolean {
-    if (!this.isWaiting) return false;
-    const isRead = (other: string): boolean => (isPrefix ? other.startsWith(key) : other === key);
-    const lines = isPrefix ? [...this.#lines.values()].flat() : (this.#lines.get(key) ?? []);
-    const calls = lines
-      .filter((line) => isRead(line.key) && this.#pauseEnd(line, now) <= now && !isBusy(line, 1))
-      .flatMap(({ shown }) => shown.slice(-1))
-      .concat([...this.#plainDeletes.keys()].filter((call) => isRead(call.key)));
-    if (calls.length > 0) this.#reads.add({ calls, until: now + orderLimits.checkMs, start });
-    return calls.length > 0;
-  }
-
-  // Leaving
-
-  /** Stops waiting for what has taken `checkMs`. Call it from a timer: a long task gives no schema the chance to answer. */
-  expire(now: number): void {
-    for (const [call, until] of this.#late) {
-      if (!isOver(until, now)) break;
-      this.#late.delete(call);
-      this.#unsent.delete(call);
-      leaveBurst(call);
-    }
-    for (const read of this.#reads) if (isOver(read.until, now)) read.calls = [];
-  }
-
-  /** Ends the present burst, and returns what leaves now. Call it a microtask after any change. `now`: wall time in ms. */
-  take(now: number, haste: Haste = 'calm'): Leaving<W> {
-    this.#endBurst(now);
-    for (const burst of this.#bursts) this.#makeDue(burst, now, haste);
-    if (Math.abs(now - this.#lastSentAt) >= orderLimits.pauseMaxMs) this.#pauses.clear();
-    const requests = this.#requests(now, haste);
-    const followers = this.#duePlainDeletes();
-    const isHeldUp = (call: Call): boolean => call.stage === 'due' || this.#plainDeletes.has(call);
-    if (haste === 'calm' && [...this.#reads].some(({ calls }) => calls.some(isHeldUp))) {
-      requests.push(...this.#requests(now, 'hurried'));
-      followers.push(...this.#duePlainDeletes());
-    }
-    for (const read of this.#reads) {
-      if (read.calls.some((call) => call.stage === 'shown' || isHeldUp(call))) continue;
-      this.#reads.delete(read);
-      followers.push(read.start);
-    }
-    return { requests, followers, wakeAt: this.#wakeAt(now) };
+  /** No call waits for this edit any longer: it has failed, needs no put, or waits for the network. It may still `show`. */
+  withdraw(call: Call): void {
+    const burst = this.#burstOf.get(call);
+    const item = burst?.edits.get(call);
+    if (burst === undefined || item === undefined) return;
+    if (call.stage !== 'waiting') burst.unshown -= 1;
+    else if (item.shown[0] === call) item.shown.shift();
+    else item.shown.splice(item.shown.indexOf(call), 1);
+    this.#burstOf.delete(call);
+    burst.edits.delete(call);
+    if (--item.edits === 0) this.#items.delete(item);
+    this.#toCheck.add(burst);
   }
 
   /** The put of a key has left with a value of this length. Starts the key's pause. */
   sent(key: string, bytes: number, now: number): void {
-    const { itemBytesPerMs, pauseMinMs, pauseMaxMs } = orderLimits;
-    this.#pauses.set(key, now + Math.min(Math.max(pauseMinMs, bytes / itemBytesPerMs), pauseMaxMs));
-    this.#lastSentAt = now;
+    this.#pauses.begin(key, bytes, now);
   }
 
-  /** The backlog's put of a key, if it has one that can leave. A put that was due before other versions came is concurrent with them. */
-  takeFromBacklog(key: string, writer: W, now: number): DuePut<W> | undefined {
-    const line = this.#lines.get(key)?.find((each) => each.writer === writer);
-    if (line?.dueAt === undefined || isBusy(line, 1)) return undefined;
-    return (line.deleteAt ?? 0) < this.#firstUnsent() ? this.#putOf(line, now) : undefined;
+  /** The writer may no longer be busy with this key. */
+  progressed(key: string, writer: W): void {
+    const waiters = this.#items.get({ writer, key })?.waiters;
+    if (!(waiters?.size || this.#saving.has(key)) || writer.isBusy(key, false)) return;
+    this.#checkAgain(waiters);
+    waiters?.clear();
+    if (this.#saving.delete(key) && this.#backlog[0]) this.#toCheck.add(this.#backlog[0]);
   }
 
-  #joinBurst(call: Call): Burst {
-    this.#burst ??= { number: this.#count, calls: [], awaited: new Set(), isLarge: false };
-    this.#burst.calls.push(call);
-    call.burst = this.#burst;
-    return this.#burst;
+  // Plain deletes and reads
+
+  /** Whether a write that was called before this number has yet to leave. */
+  hasWriteBefore(number: number): boolean {
+    return this.#firstWrite() < number;
   }
 
-  #endBurst(now: number): void {
-    const burst = this.#burst;
-    if (burst === undefined) return;
-    this.#burst = undefined;
-    this.#bursts.add(burst);
-    for (const call of burst.awaited) this.#late.set(call, now + orderLimits.checkMs);
-    const lines = new Set<Line>();
-    burst.isLarge = burst.calls.some(({ line }) => lines.add(line).size > orderLimits.putsAtOnce);
+  /** `take` calls `send` when the writes before this number have left. They skip their pauses, since the caller sees no effect meanwhile. */
+  afterWrites(number: number, send: () => void): void {
+    this.#plainDeletes.add(number, send);
+    this.#skipPauses();
   }
 
-  /** A burst waits for its schemas, and for the earlier bursts of its lines. It leaves behind the edits that wait for other nodes. */
-  #makeDue(burst: Burst, now: number, haste: Haste): void {
-    if (haste !== 'last') for (const { line } of burst.awaited) if (!line.isAsking) return;
-    const calls = burst.calls.filter((call) => call.burst === burst && call.stage === 'shown');
-    if (calls.some(({ line }) => (line.shown[line.due]?.burst?.number ?? never) < burst.number)) return;
-    for (const call of burst.awaited) leaveBurst(call);
-    this.#bursts.delete(burst);
-    const cohort: Cohort = { lines: new Set(), since: now };
-    for (const call of calls) {
-      const { line } = call;
-      while (call.stage === 'shown') makeNextDue(line);
-      if (!burst.isLarge) this.#addToCohort(line, cohort);
-      else if (line.cohort === undefined) this.#addToBacklog(call, now);
-    }
-    if (cohort.lines.size > 0) this.#cohorts.add(cohort);
+  /** The last edit of each item with this key or prefix, unless it waits for its own item's pause or unsaved put. */
+  editsBeforeRead(key: string, isPrefix: boolean, now: number): Call[] {
+    return this.#items
+      .find(key, isPrefix)
+      .filter((item) => this.#pauses.endOf(item.key, now) <= now && !isBusy(item))
+      .flatMap(({ shown }) => shown.slice(-1));
   }
 
-  #addToBacklog(call: Call, now: number): void {
-    const { line, kind } = call;
-    if (kind === 'delete') this.#unsent.delete(call);
-    const { writes, deletes } = this.#backlog;
-    if (line.dueAt !== undefined) this.#withdraw(line);
-    (line.deleteAt === undefined ? writes : deletes).add(line);
-    line.dueAt = now;
-  }
+  // Leaving
 
-  /** A later edit passes the backlog, with the earlier edits of its item. */
-  #addToCohort(line: Line, cohort: Cohort): void {
-    const earlier = line.cohort;
-    if (earlier === cohort) return;
-    if (earlier) this.#cohorts.delete(earlier);
-    else this.#withdraw(line);
-    cohort.since = Math.min(cohort.since, earlier?.since ?? never);
-    for (const each of earlier?.lines ?? [line]) {
-      each.cohort = cohort;
-      cohort.lines.add(each);
-    }
-  }
-
-  #withdraw(line: Line): void {
-    const { cohort, dueAt } = line;
-    if (dueAt !== undefined && !this.#backlog.writes.delete(line)) this.#backlog.deletes.delete(line);
-    if (cohort?.lines.delete(line) && cohort.lines.size === 0) this.#cohorts.delete(cohort);
-    line.cohort = undefined;
-    line.dueAt = undefined;
-  }
-
-  /** The deletes of each request follow the writes of the earlier ones. */
-  #requests(now: number, haste: Haste): DueRequest<W>[] {
-    const { writes, deletes } = this.#backlog;
-    this.#saving = writes.size + deletes.size === 0 ? [] : this.#saving.filter((line) => isBusy(line, 1));
-    const isPaced = haste === 'calm' && !this.#isAwaited(now);
-    const requests = [deletes, writes].flatMap((lines) => this.#fromBacklog(lines, now, haste, isPaced));
-    const puts = this.#fromCohorts(now, haste, isPaced);
-    if (puts.length > 0) requests.push({ puts, isBulk: puts.length >= orderLimits.putsInBulk });
-    return requests.concat(this.#fromBacklog(deletes, now, haste, isPaced));
-  }
-
-  /** A pause only saves puts. It must not hold up a caller that sees no effect meanwhile, nor a cohort for long. */
-  #isAwaited(now: number): boolean {
-    return (
-      this.#plainDeletes.size + this.#reads.size > 0 || [...this.#cohorts].some((cohort) => isOverdue(cohort, now))
-    );
-  }
-
-  #fromBacklog(lines: Set<Line>, now: number, haste: Haste, isPaced: boolean): DueRequest<W>[] {
-    if (lines.size === 0) return [];
-    const firstUnsent = lines === this.#backlog.deletes ? this.#firstUnsent() : never;
-    const requests: { puts: DuePut<W>[]; isBulk: true }[] = [];
-    for (const line of lines) {
-      const isFull = haste === 'calm' && this.#saving.length >= orderLimits.putsAtOnce;
-      if (isFull || (line.deleteAt ?? 0) > firstUnsent) break;
-      if (isBusy(line, haste === 'last' ? never : 1) || (isPaced && this.#pauseEnd(line, now) > now)) continue;
-      if ((requests.at(-1)?.puts.length ?? never) >= orderLimits.putsAtOnce) requests.push({ puts: [], isBulk: true });
-      requests.at(-1)?.puts.push(this.#putOf(line, now));
-      this.#saving.push(line);
-    }
-    return requests;
-  }
-
-  /** Cohorts whose deletes wait for each other's writes leave together. */
-  #fromCohorts(now: number, haste: Haste, isPaced: boolean): DuePut<W>[] {
-    let free = [...this.#cohorts].flatMap((cohort) => {
-      const lines = [...cohort.lines];
-      if (haste === 'last') return lines.filter((line) => !isBusy(line, never)).map((line) => [line]);
-      // On a slow disk, lines with unsaved puts may keep joining a cohort.
-      const unsavedMax = lines.length > 1 && isOverdue(cohort, now) ? 2 : 1;
-      const isPaused = isPaced && lines.every((line) => this.#pauseEnd(line, now) > now);
-      return isPaused || lines.some((line) => isBusy(line, unsavedMax)) ? [] : [lines];
-    });
-    for (let count = never; free.length < count && free.some((lines) => lines.some(isDelete));) {
-      count = free.length;
-      const leaving = new Set(free.flat());
-      const [ofAll, ofLocal] = [this.#firstUnsent(leaving), this.#firstUnsent(leaving, true)];
-      free = free.filter((lines) => {
-        const firstUnsent = lines.every(isDelete) ? ofAll : ofLocal;
-        return lines.every(({ deleteAt = 0 }) => deleteAt < firstUnsent);
-      });
-    }
-    const lines = free.flat();
-    return [...lines.filter((line) => !isDelete(line)), ...lines.filter(isDelete)].map((line) =>
-      this.#putOf(line, now),
-    );
-  }
-
-  #putOf(line: Line, now: number): DuePut<W> {
-    const { key, writer, dueAt = now } = line;
-    const calls = line.shown.splice(0, line.due);
-    line.due = 0;
-    this.#withdraw(line);
-    for (const call of calls) this.#leave(call);
-    return { writer: writer as W, key, calls, time: dueAt };
-  }
-
-  #duePlainDeletes(): (() => void)[] {
-    const firstUnsent = this.#plainDeletes.size > 0 ? this.#firstUnsent() : 0;
-    const due = [...this.#plainDeletes].filter(([{ place }]) => place <= firstUnsent);
-    for (const [call] of due) this.#plainDeletes.delete(call);
-    return due.map(([, send]) => send);
+  /** Stops waiting for the edits that have not shown within `checkMs`. Call it from a timer: a long task gives no schema the chance to answer. */
+  expire(now: number): void {
+    for (const burst of takeDue(this.#unshown, now, orderLimits.checkMs))
+      for (const call of burst.edits.keys()) if (call.stage !== 'waiting') this.withdraw(call);
   }
 
   /**
-   * The place of the oldest edit that a delete must wait for. If many items move from A to B and on to C, the write of B gets no put, since
-   * its delete has replaced it. The delete of A then waits for the write of C. `isLocal`: leaves out the edits that wait for other nodes.
+   * Ends the present burst, and sends all that may leave. Call it a microtask after any change. `now`: wall time in ms. Returns when to call
+   * `expire` and `take` again if nothing else happens, which is never before `now`.
    */
-  #firstUnsent(leaving?: ReadonlySet<Line>, isLocal = false): number {
-    let [firstReplaced, reach] = [never, 0];
-    for (const { line, place, stage } of this.#unsent) {
-      if (stage === 'due' ? leaving?.has(line) : stage === 'called' && isLocal && line.isAsking) continue;
-      if (place > reach) firstReplaced = never;
-      const replacedAt = stage === 'due' && line.cohort === undefined ? line.deleteAt : undefined;
-      firstReplaced = Math.min(firstReplaced, place);
-      if (replacedAt === undefined) return firstReplaced;
-      reach = Math.max(reach, replacedAt);
+  take(now: number, haste: Haste = 'calm'): number {
+    this.#endOpenBursts(now);
+    if (haste !== 'calm') {
+      this.#skipPauses();
+      this.#checkAgain(this.#backlog.slice(0, 1));
     }
-    return never;
-  }
-
-  /** If the clock was set back, the pause is over. */
-  #pauseEnd({ key }: Line, now: number): number {
-    const end = this.#pauses.get(key) ?? 0;
-    return end > now + orderLimits.pauseMaxMs ? 0 : end;
-  }
-
-  #wakeAt(now: number): number {
-    const [firstLate = never] = this.#late.values();
-    const [firstRead] = this.#reads;
-    let wakeAt = Math.min(firstLate, firstRead?.until ?? never);
-    const note = (time: number): void => {
-      if (time > now) wakeAt = Math.min(wakeAt, time);
-    };
-    for (const { lines, since } of this.#cohorts) {
-      for (const line of lines) note(this.#pauseEnd(line, now));
-      if (lines.size > 1) note(since + orderLimits.checkMs);
+    if (haste === 'last') for (const burst of this.#bursts) this.#sendInPart(burst, now);
+    this.#checkAgain(takeDue(this.#paused, now, pauseLimits.maxMs));
+    for (const burst of this.#toCheck) {
+      if (burst.isBacklog) this.#flush();
+      this.#toCheck.delete(burst);
+      if (this.#mayLeave(burst, now, haste)) this.#leave(burst, now);
+      this.#checkAgain(this.#deletes.takeUpTo(this.#firstWrite()));
     }
-    // With a full backlog, the next put that is saved causes a `take`.
-    if (this.#saving.length < orderLimits.putsAtOnce)
-      for (const lines of Object.values(this.#backlog)) for (const line of lines) note(this.#pauseEnd(line, now));
-    return wakeAt;
+    this.#flush();
+    for (const send of this.#plainDeletes.takeUpTo(this.#firstWrite())) send();
+    const pauseEnd = this.#paused.first((burst) => !this.#bursts.has(burst));
+    const checkEnd = this.#unshown.first(({ unshown }) => unshown === 0);
+    return Math.max(now, Math.min(pauseEnd, checkEnd));
   }
 
-  #lineOf(key: string, writer: W | undefined): Line {
-    const lines = this.#lines.get(key);
-    const known = lines?.find((line) => line.writer === writer);
-    if (known) return known;
-    const line = new Line(key, writer);
-    this.#lines.set(key, lines ? [...lines, line] : [line]);
-    return line;
+  /** Sends the key's writes from the backlog, before the writer takes in other versions. The put is then concurrent with those ([COLL-6]). */
+  sendBeforeNews(key: string, writer: W, now: number): void {
+    const item = this.#items.get({ writer, key });
+    if (item === undefined || isBusy(item)) return;
+    const end = item.shown.findIndex((call) => !this.#burstOf.get(call)?.isBacklog);
+    const write = item.shown.slice(0, end === -1 ? undefined : end).findLast(isWrite);
+    if (write === undefined) return;
+    this.#addToRequest(write, item, now);
+    this.#flush(true);
   }
 
-  #forget(line: Line): void {
-    const lines = this.#lines.get(line.key) ?? [];
-    if (lines.length > 1) lines.splice(lines.indexOf(line), 1);
-    else this.#lines.delete(line.key);
+  #join(call: Call): Burst<W> {
+    const [writer, key] = [call.writer as W, call.key];
+    let burst = this.#open.at(-1);
+    if (burst === undefined || (this.#openKeys.size === orderLimits.putsAtOnce && !this.#openKeys.has(key))) {
+      burst = new Burst(this.nextNumber());
+      this.#open.push(burst);
+      this.#openKeys.clear();
+      this.#bursts.add(burst);
+      this.#writes.add(burst.number, burst);
+    }
+    const item = this.#items.get(call) ?? this.#items.set(call, { writer, key, edits: 0, shown: [] });
+    item.edits += 1;
+    this.#openKeys.add(key);
+    this.#burstOf.set(call, burst);
+    burst.edits.set(call, item);
+    burst.unshown += 1;
+    return burst;
+  }
+
+  #endOpenBursts(now: number): void {
+    const isBacklog = this.#open.length > 1;
+    for (const burst of this.#open.splice(0)) {
+      const items = new Set(burst.edits.values());
+      for (const item of items) {
+        if (item.lastShared) burst.earlier.push(item.lastShared);
+        if (items.size > 1 && !isBacklog) item.lastShared = burst;
+      }
+      burst.endedAt = now;
+      burst.isBacklog = isBacklog;
+      burst.hasWrite = [...burst.edits.keys()].some(isWrite);
+      if (isBacklog) this.#backlog.push(burst);
+      if (burst.unshown > 0) this.#unshown.add(now + orderLimits.checkMs, burst);
+      this.#toCheck.add(burst);
+    }
+  }
+
+  /** Before it returns false, it makes sure that the burst is checked again when its obstacle changes. */
+  #mayLeave(burst: Burst<W>, now: number, haste: Haste): boolean {
+    if (!this.#bursts.has(burst) || burst.endedAt === undefined || burst.unshown > 0) return false;
+    if (burst.isBacklog) {
+      const isFull = haste === 'calm' && this.#saving.size >= orderLimits.putsAtOnce;
+      if (isFull || burst !== this.#backlog[0]) return false;
+    }
+    const lastEdits = new Map(Array.from(burst.edits, ([call, item]) => [item, call]));
+    const items = [...lastEdits.keys()];
+    return !(
+      this.#waitsForPause(burst, items, now) ||
+      this.#waitsForEarlierBurst(burst) ||
+      (![...lastEdits.values()].every(isWrite) && this.#waitsForWrites(burst)) ||
+      waitsForUnsavedPut(burst, items)
+    );
+  }
+
+  /** A burst pauses only while each of its items does, so a large item does not slow a small one. */
+  #waitsForPause(burst: Burst<W>, items: readonly Item<W>[], now: number): boolean {
+    if (burst.isDue || burst.number <= this.#hurriedUpTo || items.length === 0) return false;
+    const end = Math.min(...items.map(({ key }) => this.#pauses.endOf(key, now)));
+    burst.isDue = end <= now;
+    if (!burst.isDue) this.#paused.add(end, burst);
+    return !burst.isDue;
+  }
+
+  /** The earlier burst skips its pause, since this one has none. */
+  #waitsForEarlierBurst(burst: Burst<W>): boolean {
+    const earlier = burst.earlier.find((each) => this.#bursts.has(each));
+    if (earlier === undefined) return false;
+    if (!earlier.isDue) this.#toCheck.add(earlier);
+    earlier.isDue = true;
+    earlier.waiters ??= new Set();
+    earlier.waiters.add(burst);
+    return true;
+  }
+
+  /** For a burst that deletes an item. The writes skip their pauses, since this burst has none. */
+  #waitsForWrites(burst: Burst<W>): boolean {
+    if (!this.hasWriteBefore(burst.number)) return false;
+    this.#deletes.add(burst.number, burst);
+    this.#skipPauses();
+    return true;
+  }
+
+  #leave(burst: Burst<W>, now: number): void {
+    for (const [call, item] of burst.edits) this.#addToRequest(call, item, now);
+    this.#bursts.delete(burst);
+    this.#toCheck.delete(burst);
+    this.#checkAgain(burst.waiters);
+    burst.hasWrite = false;
+    burst.earlier = [];
+    burst.waiters = undefined;
+    if (!burst.isBacklog) return;
+    this.#backlog.shift();
+    this.#checkAgain(this.#backlog.slice(0, 1));
+    this.#flush(true);
+  }
+
+  /** The page may end, so a part of a burst is better than nothing. Only its deletes stay behind earlier writes. */
+  #sendInPart(burst: Burst<W>, now: number): void {
+    if (burst.isBacklog) this.#flush();
+    let isAfterWrite = this.hasWriteBefore(burst.number);
+    for (const [call, item] of burst.edits) {
+      const canLeave = call.stage === 'waiting' && !item.writer.isBusy(item.key, true);
+      if (canLeave && (isWrite(call) || !isAfterWrite)) this.#addToRequest(call, item, now);
+      else isAfterWrite ||= isWrite(call);
+    }
+    if (burst.endedAt !== undefined) burst.hasWrite = [...burst.edits.keys()].some(isWrite);
+    if (burst.isBacklog) this.#flush(true);
+  }
+
+  /**
+   * The put takes along the item's earlier edits. In the backlog, it also takes the writes that follow there, so that a backlog of the same
+   * items does not grow while the disk is slow. A later delete keeps its place.
+   */
+  #addToRequest(last: Call, item: Item<W>, now: number): void {
+    const { writer, key, shown } = item;
+    const put = this.#leaving.get(item) ?? { writer, key, calls: [], time: now };
+    this.#leaving.set(item, put);
+    const isInBacklog = this.#burstOf.get(last)?.isBacklog;
+    for (let call = shown[0]; call !== undefined; call = shown[0]) {
+      const { isBacklog, endedAt = now } = this.#burstOf.get(call) ?? {};
+      if (last.stage !== 'waiting' && !(isInBacklog && isBacklog && isWrite(call))) return;
+      this.withdraw(call);
+      call.stage = 'left';
+      put.calls.push(call);
+      put.time = isBacklog ? endedAt : now;
+    }
+  }
+
+  /** Deletes come last, since a request of too many bytes takes several commits. */
+  #flush(isBacklog = false): void {
+    if (this.#leaving.size === 0) return;
+    const isDelete = ({ calls }: DuePut<W>): number => Number(calls.at(-1)?.kind === 'delete');
+    const puts = [...this.#leaving.values()].sort((a, b) => isDelete(a) - isDelete(b));
+    this.#leaving.clear();
+    this.#send(puts, isBacklog || puts.length >= orderLimits.putsInBulk);
+    if (isBacklog) for (const put of puts) if (isBusy(put)) this.#saving.add(put.key);
+  }
+
+  /** Ends the pauses of the bursts so far. */
+  #skipPauses(): void {
+    this.#hurriedUpTo = this.#count;
+    this.#checkAgain(this.#paused.takeUpTo(Number.POSITIVE_INFINITY));
+  }
+
+  #checkAgain(bursts: Iterable<Burst<W>> = []): void {
+    for (const burst of bursts) this.#toCheck.add(burst);
+  }
+
+  #firstWrite(): number {
+    return this.#writes.first(({ hasWrite }) => !hasWrite);
   }
 }
 
-const isBusy = ({ writer, key }: Line, unsavedMax: number): boolean => writer?.isBusy(key, unsavedMax) ?? false;
+const isWrite = ({ kind }: Call): boolean => kind !== 'delete';
 
-const isDelete = ({ deleteAt }: Line): boolean => deleteAt !== undefined;
+const isBusy = ({ writer, key }: { writer: Writer; key: string }): boolean => writer.isBusy(key, false);
 
-/** Also true if the clock was set back. */
-const isOver = (until: number, now: number): boolean => now >= until || now < until - orderLimits.checkMs;
-
-const isOverdue = ({ lines, since }: Cohort, now: number): boolean =>
-  lines.size > 1 && isOver(since + orderLimits.checkMs, now);
-
-function startNext(line: Line): void {
-  line.turn = line.behind?.shift();
-  line.turn?.start?.();
+function waitsForUnsavedPut<W extends Writer>(burst: Burst<W>, items: readonly Item<W>[]): boolean {
+  const item = items.find(isBusy);
+  if (item === undefined) return false;
+  item.waiters ??= new Set();
+  item.waiters.add(burst);
+  return true;
 }
 
-function makeNextDue(line: Line): void {
-  const call = line.shown[line.due++];
-  if (call === undefined) throw new Error('an edit that shows is in its line');
-  call.stage = 'due';
-  leaveBurst(call);
-}
-
-function leaveBurst(call: Call): void {
-  call.burst?.awaited.delete(call);
-  call.burst = undefined;
-}
+/** No wait is longer than `maxMs`. If the first seems to be, the clock was set back, and all are over. */
+const takeDue = <T>(queue: SortedQueue<T>, now: number, maxMs: number): T[] =>
+  queue.takeUpTo(queue.first() > now + maxMs ? Number.POSITIVE_INFINITY : now);

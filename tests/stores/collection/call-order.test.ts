@@ -5,7 +5,7 @@ import { slowPair } from '../../../src/collection/call-order.fixture.ts';
 import { tea, todosOf } from '../../../src/collection/collection.fixture.ts';
 import { collectionLimits } from '../../../src/collection/limits.ts';
 import { spyOnPuts } from '../../../src/collection/puts.fixture.ts';
-import { orderLimits } from '../../../src/store/requests/write-order.ts';
+import { pauseLimits } from '../../../src/store/requests/pauses.ts';
 import { isolate, ring, stranger, until, within } from '../../../src/store/store.fixture.ts';
 
 test('a delete that is aborted while it waits for an update deletes nothing', async () => {
@@ -74,7 +74,7 @@ test("a delete's read holds up neither a set of its item nor the deletes after t
   const edits: Promise<unknown>[] = [drafts.delete('draft')];
   await vi.advanceTimersByTimeAsync(10);
   edits.push(drafts.set('draft', tea), list.delete('1'));
-  await vi.advanceTimersByTimeAsync(orderLimits.pauseMinMs + 20);
+  await vi.advanceTimersByTimeAsync(pauseLimits.minMs + 20);
   expect([...written]).toEqual(['drafts/draft', 'todo/1']);
   await within(Promise.allSettled(edits));
   expect(drafts.get('draft')).toEqual(tea);
@@ -89,12 +89,10 @@ test('edits after a delete and a set show at once, and do not wait for the read'
   await within(Promise.allSettled(edits));
 });
 
-test('an edit that waits for a read holds up the deletes of other items only for a moment', async () => {
+test('an edit that waits for a read holds up no delete of another item', async () => {
   const { drafts, list, written } = await inTunnel();
   const outcomes = Promise.allSettled([drafts.patch('missing', { done: true }), list.delete('1')]);
-  await vi.advanceTimersByTimeAsync(orderLimits.checkMs - 20);
-  expect([...written]).toEqual([]);
-  await vi.advanceTimersByTimeAsync(40);
+  await vi.advanceTimersByTimeAsync(20);
   expect([...written]).toEqual(['todo/1']);
   await within(outcomes);
 });

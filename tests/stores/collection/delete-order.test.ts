@@ -83,7 +83,7 @@ test('a delete waits neither for later edits, nor for earlier ones that have fai
   const failing = [archive.set('full', tea), archive.patch('missing', {}), archive.set('no item', [] as never)];
   await within(Promise.allSettled(failing));
   await within(Promise.all([list.delete('1'), ...ids.map((id) => archive.set(id, tea))]));
-  expect(written[0]).toBe('list/1');
+  expect(written.slice(0, putsAtOnce)).toContain('list/1');
 });
 
 /** An asynchronous schema that accepts each item once `check` has resolved. */
