@@ -3,8 +3,8 @@
  * value or metadata.
  * - [COLL-5] An acknowledged edit is in a live version, unless a delete had seen it.
  * - [COLL-6] A field shows a write that no other write of the field had seen. All other such writes are its conflicts.
- * - [COLL-7] A counter is the sum of the increments in the live versions, each once. If the item was deleted and made again, the
- *   counter may lack only the increments that the new set, or the first new increment, had seen.
+ * - [COLL-7] A counter is the sum of the increments in the live versions, each once. A set of an item that its tab has
+ *   deleted unsets the counter. The counter then lacks exactly the increments that the winning unset had seen.
  * - [COLL-8] An item is there if, and only if, its key has a live version.
  *
  * The record covers only honest writes. So an item with a version that a liar has made up or touched is not judged.
@@ -39,10 +39,8 @@ export class CollectionEditsChecker implements Observer, TabListener {
   readonly #ofEdits = new Map<ItemEdit, Lineage>();
   /** The edits of each put. A put that is sent again has the same list. */
   readonly #ofPuts = new Map<readonly ItemEdit[], Lineage>();
-  /** The increments that have found no counter in their item, and so have begun one at 0. */
-  readonly #firstIncrements = new Set<ItemEdit>();
-  /** The sets by which a tab has made an item again that it had deleted. */
-  readonly #remakes = new Set<ItemEdit>();
+  /** The edits that have unset the counter: a set of a deleted item, and the first increment after such sets, which settles among them. */
+  readonly #unsets = new Set<ItemEdit>();
   /** By tab and key, the lineage of the tab's last write, if that was a delete. */
   readonly #deleted = new Map<CollectionTab, Map<string, Lineage>>();
 
@@ -63,11 +61,11 @@ export class CollectionEditsChecker implements Observer, TabListener {
     const parents = this.#writesIn(key, token.context.live);
     const lineage = union(parents.flatMap((parent) => this.#ofWrites.get(parent) ?? []));
     if (parents.length === 0) for (const edit of deleted.get(key)?.perhaps ?? []) lineage.perhaps.add(edit);
-    if (parents.length === 0 && deleted.has(key) && edits[0]) this.#remakes.add(edits[0]);
     if (parents.length > 1) this.#world.mark('item merged');
     for (const edit of edits) {
       this.#ofEdits.set(edit, union([lineage]));
-      if (edit.edit.kind === 'increment' && this.#countersIn(lineage).length === 0) this.#firstIncrements.add(edit);
+      const begins = lineage.sure.size === 0 || (edit.edit.kind === 'increment' && !this.#hasCounter(lineage));
+      if (begins && sumOf(lineage.perhaps) > 0) this.#unsets.add(edit);
       lineage.sure.add(edit);
       lineage.perhaps.add(edit);
     }
@@ -84,18 +82,24 @@ export class CollectionEditsChecker implements Observer, TabListener {
     });
   }
 
-  /** The first increments that no new item has replaced. The item has a counter if there is one. */
-  #countersIn(within: Lineage): ItemEdit[] {
-    return [...within.sure].filter((edit) => this.#firstIncrements.has(edit) && !this.#isRemade(edit, within));
+  /** For each unset of the counter that no other one had seen, the edits that it had seen. */
+  #unsetsIn({ perhaps }: Lineage): ReadonlySet<ItemEdit>[] {
+    const unsets = [...perhaps].filter((edit) => this.#unsets.has(edit));
+    const seenBy = (unset: ItemEdit): ReadonlySet<ItemEdit> => this.#ofEdits.get(unset)?.perhaps ?? new Set();
+    return unsets.filter((unset) => !unsets.some((other) => seenBy(other).has(unset))).map(seenBy);
   }
 
-  /** The values that the counter may have: one for each first increment and each new set, without the increments that it had seen. */
-  #countsOf(within: Lineage): number[] {
-    const seenBy = (first: ItemEdit): number => sumOf(this.#ofEdits.get(first)?.perhaps ?? new Set());
-    const remakes = [...within.sure].filter((edit) => this.#remakes.has(edit) && !this.#isRemade(edit, within));
-    const firsts = this.#countersIn(within);
-    const counts = [...firsts, ...remakes].map((first) => sumOf(within.perhaps) - seenBy(first));
-    return firsts.length > 0 ? counts : [0, ...counts];
+  /** Whether there is an increment that no unset had seen. */
+  #hasCounter(within: Lineage): boolean {
+    const unsets = this.#unsetsIn(within);
+    return [...within.perhaps].some((edit) => edit.edit.kind === 'increment' && !unsets.some((seen) => seen.has(edit)));
+  }
+
+  /** The values that the counter may have. There are several only for concurrent unsets, among which the clocks choose. */
+  #countsOf(within: Lineage): (number | undefined)[] {
+    if (!this.#hasCounter(within)) return [undefined];
+    const [total, unsets] = [sumOf(within.perhaps), this.#unsetsIn(within)];
+    return unsets.length > 0 ? unsets.map((seen) => total - sumOf(seen)) : [total];
   }
 
   #writesIn(key: string, live: Parameters<typeof has>[0]): WriteOperation[] {
@@ -123,11 +127,12 @@ export class CollectionEditsChecker implements Observer, TabListener {
       report('COLL-5', `${JSON.stringify(edit)} is lost`);
     if (fields === undefined) return;
 
-    const likes = fields[counterField] ?? 0;
+    const likes = fields[counterField];
     const counts = this.#countsOf(within);
     if (!counts.some((count) => count === likes))
-      report('COLL-7', `the counter is ${likes}, and its increments add up to ${counts.join(' or ')}`);
-    if (likes !== 0 && within.sure.size < within.perhaps.size) this.#world.mark('counter of a remade item judged');
+      report('COLL-7', `the counter is ${likes}, and its increments add up to ${counts.map(String).join(' or ')}`);
+    if (likes !== undefined && within.sure.size < within.perhaps.size)
+      this.#world.mark('counter of a remade item judged');
     for (const field of textFields) {
       const fault = this.#faultOf(field, within, fields[field], tab.conflicts(id).get(field) ?? []);
       if (fault) report('COLL-6', `${field} ${fault}`);
