@@ -46,10 +46,8 @@ export function withUpgrade(
       upgrade.supplied.has(name) || (!Object.hasOwn(upgrade.stored, name) && Object.hasOwn(upgrade.fields, name));
     // An item forgets old removals, and `migrate` would supply their elements again.
     const removals = fieldIn(item, name).entries.filter(({ kind }) => kind === 'removal').length;
-    const isChange =
-      (('field' in edit && edit.kind !== 'unset') || appends(edit, name)) && !Object.hasOwn(edit.implied ?? {}, name);
     if (upgrade.converts(name)) store(item, upgrade, differingFields(upgrade.stored, upgrade.fields), author);
-    else if (isChange && removals < limits.removals) {
+    else if (isChange(edit, name, fieldOf(upgrade.fields, name)) && removals < limits.removals) {
       if (isUnwritten) writeUnder(item, name, 'supplied', underlyingOf(upgrade, name), author);
       continue;
     } else if (isUnwritten || upgrade.sourcesOf(name).length > 0) detach(item, upgrade, name, author, read);
@@ -65,6 +63,13 @@ export function withUpgrade(
       differingFields(upgrade.stored, upgrade.fields).filter((name) => !names.includes(name)),
       author,
     );
+}
+
+/** Whether the edit leaves the field's written value. An element in the middle of an array needs a write. */
+function isChange(edit: Edit, name: string, shown: unknown): boolean {
+  if (Object.hasOwn(edit.implied ?? {}, name)) return false;
+  if (edit.kind === 'add') return edit.at === undefined || !Array.isArray(shown) || edit.at >= shown.length;
+  return edit.kind === 'increment' || edit.kind === 'remove' || appends(edit, name);
 }
 
 /** The field's value without its changes. */

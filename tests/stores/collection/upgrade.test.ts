@@ -251,3 +251,10 @@ test('[COLL-17] [COLL-30] removed elements of a renamed array do not return', ()
   );
   expect(page.call(add('x'), ...ids.slice(1).map(remove)).reload().item).toEqual({ tags: [0, 'x'] });
 });
+
+test('[COLL-17] the undo of a removal from a renamed array makes no conflict with the old field', () => {
+  const old = new Page(1).call(set({ labels: ['a', 'b'] }));
+  const page = new Page(2, undefined, ({ labels, ...rest }) => ({ tags: labels, ...rest })).hear(old);
+  page.call(remove('a')).undo();
+  expect([page.call(remove('b')).shown, page.conflicts]).toEqual([{ tags: ['a'] }, {}]);
+});
