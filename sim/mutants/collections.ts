@@ -193,8 +193,8 @@ const ofLaws: readonly Mutant[] = [
   {
     name: 'collection: a write drops the conflicts that nobody has read',
     file: '../collection/editing/apply-edit.ts',
-    find: '[...overtaken, ...unread]',
-    replace: 'overtaken',
+    find: 'losers.filter(isUnread)',
+    replace: '[]',
     test: 'src/collection/collection.reference.test.ts',
   },
   {

@@ -335,7 +335,7 @@ test('`conflicts` is another function when its answer changes, and only then', a
 
   // A set that could not see the item leaves a conflict.
   await render(using(() => useEarlySet(opening)).component, {});
-  await until(() => expect(now().memoized).toEqual({ title: ['default'] }));
+  await until(() => expect(now().memoized).toEqual({ title: ['mine'] }));
   await act(() => now().patch('a', { title: 'ours' }));
   expect(now().memoized).toEqual({});
 });

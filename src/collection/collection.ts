@@ -20,6 +20,7 @@ import type { Call, CallKind } from '../store/requests/call.ts';
 import type { Writes } from '../store/requests/writes.ts';
 import { checkKey } from '../store/validation.ts';
 import type { Collection, CollectionOptions, CollectionSnapshot, EditOptions, SetOptions } from './api.ts';
+import { EarlierValues } from './editing/earlier-values.ts';
 import { type Edit, kindOf, needsItem, writtenBy } from './editing/edit.ts';
 import {
   elementEditOf,
@@ -71,6 +72,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   readonly #unsynced: UnsyncedIds;
   readonly #deleteListeners: Iterable<DeleteListener>;
   readonly #history = new History();
+  readonly #earlier = new EarlierValues();
   readonly #log: (error: unknown) => void;
   readonly #subscribers = new Subscribers(() => this.snapshot());
   readonly #ender = new AbortController();
@@ -264,16 +266,11 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     return this.#edit(id, () => setOf(item, options));
   }
 
-  /** For the bindings: a set that a component has called before it could see any item. It loses no stored value ([COLL-47]). */
+  /** For the bindings: a set that a component has called before it could see any item. It loses no stored value ([COLL-20]). */
   setUnseen(id: string, item: Fields, options?: SetOptions<unknown>): Promise<Receipt> {
     return this.#edit(id, () => {
       const edit = setOf(item, options);
-      const { model } = this.#driver;
-      if (edit.base) return edit;
-      if (!model.hasChanges(id)) return { ...edit, creates: true };
-      // A creation would lose against the component's own earlier edits.
-      const stored = model.reader.read(model.siblingsOf(id)).fields ?? {};
-      return { ...edit, fields: { ...model.items.get(id), ...edit.fields }, overtakes: Object.keys(stored) };
+      return edit.base ? edit : { ...edit, isBlind: true };
     });
   }
 
@@ -406,14 +403,20 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       let hasAsked = false;
       const typing = this.#typed.note(id, edit);
       const step = this.#history.stepFor(typing);
+      const source = edit.base ?? this.#history.gesture;
       const record: Recorder = (change) => {
         this.#typed.applied(typing);
+        this.#earlier.note(id, source, edit);
         if (isUndoable) this.#history.edited(step, change);
-        return () => this.#history.drop(step, change);
+        return () => {
+          this.#history.drop(step, change);
+          this.#earlier.forget(id);
+        };
       };
       const turn: Turn = (pending) => {
         const { initial } = pending.call;
         if (initial) edit = { ...edit, initial: initial as Fields };
+        if (source !== undefined) edit = { ...edit, earlier: this.#earlier.of(id, source) };
         // If this tab's own edits have removed the item, other nodes cannot know better.
         // A removal takes only what it has seen, so a seed that passes it is no answer.
         const isAtHand =
@@ -472,6 +475,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
 
   #revert(change: Change, record: Recorder): Promise<Outcome> {
     const turn: Turn = (pending) => {
+      this.#earlier.forget(change.id);
       const edit = inverseOf(change, this.#driver.model);
       if (edit?.kind === 'delete') this.#writes.makeDelete(pending.call);
       return edit ? this.#write(pending, edit, record) : this.#pending.succeed(pending.call, undefined);

@@ -15,6 +15,8 @@ interface Entry {
   readonly value?: unknown;
   /** Of a write: the increments that it replaces. */
   readonly counted?: ReadonlySet<Entry>;
+  /** Of a conflict: the write that it remains of. */
+  readonly write?: Entry | undefined;
   /** Of a default. */
   readonly start?: Start | undefined;
 }
@@ -47,7 +49,11 @@ const byStart = (one: Start, other: Start): number => one.kind.localeCompare(oth
 function merge(one: State, other: State): State {
   const [start] = [one.start ?? [], other.start ?? []].flat().sort(byStart);
   const kept = (from: State, beside: State) =>
-    from.entries.filter((entry) => beside.entries.includes(entry) || !beside.seen.has(entry));
+    from.entries.filter((entry) => {
+      const { write = entry } = entry;
+      const isHeld = beside.entries.some((each) => each === write || (entry.write && each.write === write));
+      return isHeld || !beside.seen.has(write);
+    });
   return {
     entries: [...new Set([...kept(one, other), ...kept(other, one)])].filter(
       (entry) => (entry.start ?? start) === start,
@@ -85,6 +91,9 @@ function withChanges(state: State, field: string, { value, counted }: Partial<En
     if (entry.kind === 'append' || !has(elements, entry.value)) elements.push(entry.value);
   return elements;
 }
+
+const isChanged = (state: State, field: string): boolean =>
+  entriesOf(state, field, 'increment', 'add', 'append', 'removal').length > 0;
 
 const shownIn = (state: State, field: string): unknown => withChanges(state, field, writesOf(state, field)[0]);
 
@@ -173,10 +182,10 @@ export class Reference {
         (!isOvertaken || Array.isArray(shown));
       if (isAppend && !(hasRead && losers.length > 0))
         return this.#enter(state, { field, kind: 'append', value: value.at(-1) });
-      const unread = hasRead ? [] : losers.filter((each) => !same(each, value));
+      const unread = hasRead ? [] : losers.filter((each) => !has([value, before], each));
       const isChosen = writesOf(state, field).some(({ kind }) => kind !== 'default');
       if (isChosen && same(value, shown) && unread.length === losers.length) return;
-      const isUsers = state.entries.some((entry) => entry.field === field && entry.kind !== 'default');
+      const isUsers = isChosen || isChanged(state, field);
       this.#write(
         state,
         field,
@@ -212,9 +221,15 @@ export class Reference {
 
   #write(state: State, field: string, kind: Kind, value: unknown, unread: readonly unknown[] = []): void {
     const kept = entriesOf(state, field, 'lost').filter((entry) => has(unread, entry.value));
+    // The value that shows is no single write if it has changes.
+    const writes = writesOf(state, field).slice(isChanged(state, field) ? 1 : 0);
+    const writeOf = (loser: unknown) =>
+      writes.find((write) => write.kind !== 'default' && same(withChanges(state, field, write), loser));
+    const lost = unread
+      .filter((loser) => !kept.some((entry) => same(entry.value, loser)))
+      .map((loser) => ({ field, kind: 'lost' as const, value: loser, write: writeOf(loser) }));
     state.entries = state.entries.filter((entry) => entry.field !== field || kept.includes(entry));
-    for (const loser of unread)
-      if (!kept.some((entry) => same(entry.value, loser))) this.#enter(state, { field, kind: 'lost', value: loser });
+    for (const entry of lost) this.#enter(state, entry);
     this.#enter(state, { field, kind, value, counted: new Set(incrementsOf(state, field)) });
   }
 

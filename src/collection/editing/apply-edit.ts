@@ -1,7 +1,7 @@
 /** Applies an edit to an item, for its put. */
 import { MissingItemError } from '../errors.ts';
 import { checksumsOf, withElement } from '../item/arrays.ts';
-import { fieldIn, losersOf, shownIn, writesOf } from '../item/field.ts';
+import { fieldIn, type Loser, losersOf, shownIn, usersPartOf, writesOf } from '../item/field.ts';
 import {
   type Entry,
   emptyItem,
@@ -198,13 +198,25 @@ function assign(item: Item, name: string, value: unknown, edit: Edit & FieldsEdi
   if (edit.undoes)
     return undoField(item, name, wasDefault(item, name, value, edit.undoes) ? 'default' : 'yielding', value, author);
   if (value === undefined) return writeField(item, name, 'yielding', undefined, author);
-  const losers = losersOf(seen);
-  const read = Object(fieldOf(edit.read ?? {}, name) ?? []) as unknown[];
-  const unread = losers.filter((loser) => ![value, ...read].some((each) => isSameJson(each, loser.value)));
-  const [write] = writesOf(seen);
+  const read = readValuesOf(edit, name);
+  const isUnread = (loser: Loser): boolean => ![value, ...read].some((each) => isSameJson(each, loser.value));
+  const [losers, [write]] = [losersOf(seen), writesOf(seen)];
   const isChosen = write !== undefined && isUsers(write) && seen.entries.length === field.entries.length;
-  if (isChosen && unread.length === losers.length && isIdenticalJson(value, shown)) return;
-  const origin = seen.entries.findLast(isUsers)?.stamp;
-  const overtaken = origin && shown !== undefined && edit.overtakes?.includes(name) ? [{ value: shown, origin }] : [];
-  writeField(item, name, 'edit', value, author, [...overtaken, ...unread]);
+  if (isChosen && losers.every(isUnread) && isIdenticalJson(value, shown)) return;
+  const parts = usersPartOf(seen);
+  const last = parts.at(-1);
+  // If a write has come since the edit, it may have replaced the value that the tab showed, and have left a loser on top.
+  const mayBeUnread = edit.overtakes?.includes(name)
+    ? edit.base !== undefined || !parts.every(author.made)
+    : !writesOf(field).every(author.saw);
+  if (last && mayBeUnread && shown !== undefined)
+    losers.unshift({ value: shown, origin: last.stamp, ...(last === write && { stamp: last.stamp }) });
+  writeField(item, name, 'edit', value, author, losers.filter(isUnread));
+}
+
+/** The values of a field that the application knew when it made the edit. */
+function readValuesOf(edit: Edit & FieldsEdit, name: string): unknown[] {
+  const shown = 'before' in edit && !edit.overtakes?.includes(name) ? edit.before : undefined;
+  const conflicts = fieldOf(edit.read ?? {}, name) ?? [];
+  return [shown, edit.base, edit.earlier].map((fields = {}) => fieldOf(fields, name)).concat(conflicts);
 }

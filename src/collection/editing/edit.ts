@@ -39,6 +39,10 @@ export type Edit = (
   readonly takenBack?: readonly string[];
   /** Of a set: the item from which the application has made it ([COLL-49]). The lens turns it into `overtakes`. */
   readonly base?: Fields;
+  /** The values that the edit continues (earlier-values.ts). They do not stay as conflicts. */
+  readonly earlier?: Fields | undefined;
+  /** Of a set: whether the application could not see any item yet. The set removes no field, and overtakes the others ([COLL-20]). */
+  readonly isBlind?: boolean;
   /** Fields whose present values the application has not seen. They stay as conflicts. */
   readonly overtakes?: readonly string[];
   /** The conflicts that the application has read. A write of their field ends them ([COLL-6]). */

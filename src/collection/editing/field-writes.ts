@@ -51,11 +51,13 @@ export function noteRemoval(item: Item, { lastStamp }: Author): void {
 }
 
 /** Makes conflicts of these values that no later write hides. */
-export function keepLosers(item: Item, name: string, losers: readonly Loser[], { stamp }: Author): void {
+export function keepLosers(item: Item, name: string, losers: readonly Loser[], author: Author): void {
   const { entries } = fieldIn(item, name);
   const isNew = ({ value }: Loser): boolean =>
     !entries.some((entry) => entry.kind === 'lost' && isSameJson(entry.value, value));
-  const lost = losers.filter(isNew).map(({ value, origin }): Entry => ({ kind: 'lost', stamp, origin, value }));
+  const lost = losers
+    .filter(isNew)
+    .map(({ value, origin, stamp = author.stamp }): Entry => ({ kind: 'lost', stamp, origin, value }));
   setEntries(item, name, [...entries, ...lost]);
 }
 
@@ -146,7 +148,8 @@ export function addElement(item: Item, name: string, kind: 'add' | 'append', val
     next = Math.max(next, entry.place + 1);
   }
   const addition = { kind, stamp, value, checksum, place: Math.min(next, ...earlier.map(({ place }) => place)) };
-  if (earlier.length === 0) item.fields.set(name, entries.concat(addition));
+  // `concat` copies six times as fast if its argument is an array.
+  if (earlier.length === 0) item.fields.set(name, entries.concat([addition]));
   else replace(item, name, author, (entry) => earlier.some((each) => each === entry), addition);
 }
 

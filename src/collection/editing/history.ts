@@ -13,7 +13,13 @@ export class History {
   #open: Step | undefined;
   /** The step that the application has begun, and not ended. */
   #begun: { step: Step } | undefined;
+  #gestures = 0;
   #typed: { readonly typing: object; readonly step: Step } | undefined;
+
+  /** The number of the step that the application has begun, if there is one. */
+  get gesture(): number | undefined {
+    return this.#begun && this.#gestures;
+  }
 
   has(direction: Direction): boolean {
     return this.#stacks[direction].length > 0;
@@ -36,6 +42,7 @@ export class History {
   begin(): () => void {
     const begun = { step: [] };
     this.#begun = begun;
+    this.#gestures += 1;
     return () => {
       if (this.#begun !== begun) return;
       this.#begun = undefined;

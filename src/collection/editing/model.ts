@@ -183,11 +183,6 @@ export class CollectionModel<Ticket> {
     return this.isUnknown(id) || (!this.#items.has(id) && this.siblingsOf(id).length === 0);
   }
 
-  /** Whether an edit other than a creation waits for its put. */
-  hasChanges(id: string): boolean {
-    return this.#editing.get(id)?.queue.some(({ edit }) => !edit.creates) ?? false;
-  }
-
   /** Whether the tab has neither a state of the key nor an edit of it. It may show a seed. */
   isUnknown(id: string): boolean {
     return !this.#stored.has(id) && !this.hasEdits(id);
@@ -276,7 +271,7 @@ export class CollectionModel<Ticket> {
     ticket: Ticket,
     maySkip: () => boolean,
   ): { change: Change; context: Context | undefined } | undefined {
-    if (edit.kind !== 'set' || edit.creates) return undefined;
+    if (edit.kind !== 'set' || edit.creates || edit.isBlind) return undefined;
     const fields = this.#items.get(id);
     const change = { id, edit, saw: [], before: fields, after: fields };
     const context = (): Context => this.#stored.get(id)?.context ?? emptyContext(this.#prefix + id);

@@ -22,8 +22,8 @@ export function checksumsOf(array: readonly unknown[]): readonly string[] {
 export function withElement(array: unknown[], element: unknown, at = array.length): unknown[] {
   const [checksums, checksum] = [checksumsOf(array), elementChecksum(element)];
   if (checksums.includes(checksum)) return array;
-  const longer = [...array];
-  longer.splice(at, 0, frozen(element));
+  // `toSpliced` is slow on a frozen array.
+  const longer = [...array].toSpliced(at, 0, frozen(element));
   // `frozen` then need not visit the other elements.
   if (Object.isFrozen(array)) Object.freeze(longer);
   known.set(longer, checksums.toSpliced(at, 0, checksum));

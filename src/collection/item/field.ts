@@ -2,7 +2,17 @@
 import { canonicalOf, compareTexts, type Fields, isSameJson } from '../json.ts';
 import { checksumsOf, keptOf } from './arrays.ts';
 import { type Counter, totalOf } from './counter.ts';
-import { type Addition, type Entry, type Item, isAddition, isUsers, isWrite, type Write, writeKinds } from './item.ts';
+import {
+  type Addition,
+  type Entry,
+  type Item,
+  isAddition,
+  isChange,
+  isUsers,
+  isWrite,
+  type Write,
+  writeKinds,
+} from './item.ts';
 import { compareStamps, type Stamp } from './stamp.ts';
 
 export interface Field {
@@ -76,7 +86,13 @@ export function fieldsOf(item: Item): Fields {
 export interface Loser {
   readonly value: unknown;
   readonly origin: Stamp;
+  /** Set if the value is one entry of its field. A conflict keeps that stamp. */
+  readonly stamp?: Stamp;
 }
+
+/** The write that shows and the changes on top of it, as far as users have made them. */
+export const usersPartOf = (field: Field): Entry[] =>
+  [...writesOf(field).slice(0, 1), ...field.entries.filter(isChange)].filter(isUsers);
 
 /** The first of each value, without the one that shows. */
 export function distinctLosers(losers: readonly Loser[], shown: unknown): Loser[] {
@@ -89,12 +105,12 @@ export function distinctLosers(losers: readonly Loser[], shown: unknown): Loser[
 
 /** The concurrent writes, then the unread conflicts, and then the changes that do not fit the type of the value. */
 export function losersOf(field: Field): Loser[] {
-  if (field.entries.length < 2) return [];
+  if (field.entries.length < 2 && field.entries[0]?.kind !== 'lost') return [];
   const [chosen, ...others] = writesOf(field);
   const rivals = others.filter((write) => isUsers(write) && write.value !== undefined);
   const lost = field.entries.filter((entry) => entry.kind === 'lost');
-  const losers = [
-    ...rivals.map((write) => ({ value: withChanges(field, write), origin: write.stamp })),
+  const losers: Loser[] = [
+    ...rivals.map((write) => ({ value: withChanges(field, write), origin: write.stamp, stamp: write.stamp })),
     ...lost.sort((one, other) => compareStamps(other.origin, one.origin)),
   ];
   const addition = field.entries.findLast(isAddition);

@@ -60,7 +60,7 @@ export interface Lost {
   readonly kind: 'lost';
   readonly stamp: Stamp;
   readonly value: unknown;
-  /** The stamp of the value's write. */
+  /** The stamp of the value's edit. If `stamp` is the same, this entry is what remains of a write of the field. */
   readonly origin: Stamp;
 }
 
@@ -129,17 +129,24 @@ function mergeEntries(items: readonly Item[], name: string, start: Start | undef
   const sides = items.map((item) => {
     const entries = item.fields.get(name) ?? [];
     const writtenAt = Math.max(0, ...entries.filter(isWrite).map(({ stamp }) => stamp.time));
-    return { item, writtenAt, byId: new Map(entries.map((entry) => [idOf(entry), entry])) };
+    return { item, entries, writtenAt, byId: new Map(entries.map((entry) => [idOf(entry), entry])) };
   });
   const merged = new Map<string, Entry>();
   for (const { item, byId } of sides)
     for (const [id, entry] of byId) {
       if (merged.has(id) || (entry.kind === 'default' && !isSameStart(item.start, start))) continue;
-      if (sides.some((side) => !side.byId.has(id) && hasReplaced(side.item, entry.stamp, side.writtenAt))) continue;
+      const lacking = sides.filter((side) => !side.byId.has(id) && !hasWriteOf(side.entries, entry));
+      if (lacking.some((side) => hasReplaced(side.item, entry.stamp, side.writtenAt))) continue;
       merged.set(id, sides.flatMap((side) => side.byId.get(id) ?? []).reduce(common));
     }
   return [...merged].sort(([one], [other]) => compareTexts(one, other)).map(([, entry]) => entry);
 }
+
+/** Whether `entry` remains of a write that these entries have too. A sibling that has dropped that write has ended the conflict. */
+const hasWriteOf = (entries: readonly Entry[], entry: Entry): boolean =>
+  entry.kind === 'lost' &&
+  compareStamps(entry.stamp, entry.origin) === 0 &&
+  entries.some((each) => !isChange(each) && compareStamps(each.stamp, entry.stamp) === 0);
 
 /** Two copies of an entry differ if `remove` has taken elements out of a written array. Both orders of the copies give one result. */
 function common(one: Entry, other: Entry): Entry {

@@ -152,7 +152,7 @@ export class Upgrade {
     };
     const writerOf = (name: string) =>
       fieldIn(this.item, name)
-        .entries.filter(isUsers)
+        .entries.filter((entry) => isUsers(entry) && entry.kind !== 'lost')
         .map(({ stamp }) => ({ origin: stamp }))
         .slice(-1);
     for (const name of new Set([...Object.keys(this.fields), ...this.item.fields.keys()])) {

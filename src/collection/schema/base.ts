@@ -15,6 +15,8 @@ export function rebased(
   const changes = differingFields(edit.fields, base).flatMap((name) => {
     const [value, old, present] = [edit.fields, base, current].map((fields) => fieldOf(fields, name));
     if (isSameJson(old, present) || isSameJson(old, fieldOf(shown, name))) return [[name, value]];
+    // A form may be saved twice.
+    if (value !== undefined && isSameJson(value, fieldOf(edit.earlier ?? {}, name))) return [];
     if (isAppend(old, value) && Array.isArray(present)) return [[name, [...present, value.at(-1)]]];
     // An edit wins against an unset.
     if (value === undefined) return [];

@@ -98,12 +98,12 @@ export class ItemLens<T> {
     return this.#schema.run(id, this.#planOrRefuse(id, edit, shown));
   }
 
-  *#planOrRefuse(id: string, given: Edit, shown: T | undefined): Checking<Plan<T>> {
+  *#planOrRefuse(id: string, given: Edit, listed: T | undefined): Checking<Plan<T>> {
     const present = this.#model.items.get(id);
     const invalid = present && this.#invalid.get(present);
     // The application does not see an item whose check is under way.
-    const creates =
-      given.kind === 'set' && !given.undoes && !given.base && (given.creates || (shown === undefined && !invalid));
+    const creates = given.kind === 'set' && !given.undoes && !given.base && listed === undefined && !invalid;
+    const shown = given.isBlind ? undefined : listed;
     const current = creates ? undefined : present;
     const version = shown === undefined ? undefined : invalid?.version;
     const edit =

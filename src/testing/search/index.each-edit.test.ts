@@ -18,7 +18,7 @@ async function open(store: Store<unknown>) {
   const cards = await openCollection(store, 'card/', { schema, onError });
   const shapes = await openCollection<{ x: number; points: number[] }>(store, 'shape/', { onError });
   cards.seed('main', options.initial).catch(onError);
-  return { cards, shapes, form: cards.get('main'), main: () => [cards.get('main') ?? []].flat() };
+  return { cards, shapes, form: cards.get('main'), saved: { title: '' }, main: () => [cards.get('main') ?? []].flat() };
 }
 
 test(
@@ -34,9 +34,10 @@ test(
       actions: {
         create: ({ cards }, { id, pick }) => cards.set(pick(cards.get('day') ? [] : ['day']), { title: `day ${id}` }),
         rename: ({ cards, main }, { id, pick }) => pick(main()) && cards.patch('main', { title: `title ${id}` }),
-        save({ cards, form }, { id, pick }) {
-          const base = pick(form && cards.get('main') ? [form] : []);
-          return cards.set('main', { ...base, title: `title ${id}` }, { base });
+        save({ cards, form, saved }, { id, pick }) {
+          const { base } = pick(form && cards.get('main') ? [{ base: form, ...saved }] : []);
+          saved.title = `title ${id}`;
+          return cards.set('main', { ...base, ...saved }, { base });
         },
         settle: ({ cards, main }, { id, pick }) =>
           pick([[main(), cards.conflicts('main')]]) && cards.patch('main', { title: `title ${id}` }, options),

@@ -253,7 +253,7 @@ test('a component has seeds, sets, undo and redo', async () => {
   expect(now().items.get('a')?.tags).toEqual(['green']);
 });
 
-test('[COLL-47] a set from before the opening replaces nothing, and its values are conflicts', async () => {
+test('[COLL-20] a set from before the opening shows, removes no field, and keeps the stored value as a conflict', async () => {
   const { other: store } = await room();
   const first = using(() => useCollection(store, 'todo/'));
   await render(first.component, {});
@@ -264,11 +264,11 @@ test('[COLL-47] a set from before the opening replaces nothing, and its values a
     useEffect(() => void set('a', { title: 'default' }), [set]);
   });
   await render(late.component, {});
-  await until(() => expect(first.now().conflicts('a')).toEqual({ title: ['default'] }));
-  expect(first.now().items.get('a')).toEqual({ title: 'mine', owner: 'Ada' });
+  await until(() => expect(first.now().conflicts('a')).toEqual({ title: ['mine'] }));
+  expect(first.now().items.get('a')).toEqual({ title: 'default', owner: 'Ada' });
 });
 
-test('[COLL-47] a set that follows an edit from before the opening loses no stored value', async () => {
+test('[COLL-20] a set that follows an edit from before the opening loses no stored value', async () => {
   const { other: store } = await room();
   const first = using(() => useCollection(store, 'todo/'));
   await render(first.component, {});
