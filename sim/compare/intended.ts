@@ -40,7 +40,7 @@ const isSeedCutOff = ({ sequence, outcomes }: Difference): boolean =>
   );
 
 /**
- * Shortcuts that this build has deleted. They moved the time of all later events, and an excuse for that would hide real differences.
+ * Shortcuts and waits that this build has deleted. They moved the time of all later events, and an excuse for that would hide real differences.
  * So the release plays without them.
  */
 export const deletedShortcuts = [
@@ -49,6 +49,12 @@ export const deletedShortcuts = [
     file: 'src/core/hold/first-keys.ts',
     find: 'parts.env.options.asksForFirstKeys === true',
     replace: 'false',
+  },
+  {
+    changelog: 'A delete no longer waits half a second for an edit of fields',
+    file: 'src/store/requests/write-order.ts',
+    find: 'isLocal && line.isAsking',
+    replace: 'line.isAsking',
   },
 ];
 
