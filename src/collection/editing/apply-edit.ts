@@ -8,7 +8,6 @@ import {
   firstStart,
   type Item,
   idOf,
-  isAddition,
   isSameStart,
   isUsers,
   type Start,
@@ -151,12 +150,12 @@ function editFields(id: string, item: Item, edit: Exclude<Edit, { kind: 'seed' |
 function editElement(id: string, item: Item, edit: ElementEdit, author: Author): void {
   const { field: name, value } = edit;
   const field = fieldIn(item, name);
-  // A loop of these edits need not read the array each time.
-  const writes = writesOf(field);
-  const written = writes[0]?.value;
-  if (!Array.isArray(written) && !(written === undefined && field.entries.some(isAddition)))
-    arrayIn(id, name, shownIn(field));
-  copyDefault(item, name, author, writes);
+  const last = field.entries.at(-1);
+  // Of a put's run of these edits, only the first reads the field.
+  if (last?.stamp !== author.stamp || !('checksum' in last)) {
+    if (!Array.isArray(writesOf(field)[0]?.value)) arrayIn(id, name, shownIn(field));
+    copyDefault(item, name, author);
+  }
   if (edit.kind === 'remove') return removeElement(item, name, value, author);
   const array = edit.at === undefined ? [] : arrayIn(id, name, shownIn(seenField(item, name, author)));
   if ((edit.at ?? 0) < array.length) {

@@ -102,7 +102,8 @@ export function writeUnder(item: Item, name: string, kind: WriteKind, value: unk
 }
 
 /** Call it before a change. A default vanishes if its start loses, and the change then needs a copy to begin from ([COLL-47]). */
-export function copyDefault(item: Item, name: string, { stamp }: Author, writes = writesOf(fieldIn(item, name))): void {
+export function copyDefault(item: Item, name: string, { stamp }: Author): void {
+  const writes = writesOf(fieldIn(item, name));
   const [write] = writes;
   if (write?.kind !== 'default' || writes.some(({ kind }) => kind === 'supplied')) return;
   if (write.counted === 0 && [0, []].some((nothing) => isSameJson(write.value, nothing))) return;
