@@ -44,6 +44,8 @@ const empty = (): State => ({
   isDeleted: false,
 });
 const has = (array: readonly unknown[], value: unknown): boolean => array.some((each) => same(each, value));
+/** The order of concurrent additions is not specified. */
+const unordered = (value: unknown): unknown => (Array.isArray(value) ? value.toSorted() : value);
 const byStart = (one: Start, other: Start): number => one.kind.localeCompare(other.kind) || one.time - other.time;
 
 function merge(one: State, other: State): State {
@@ -173,7 +175,7 @@ export class Reference {
   assign(field: string, value: unknown, before: unknown, hasRead: boolean, initial: Fields): void {
     this.#edit(initial, (state) => {
       const [shown, losers] = [shownIn(state, field), losersOf(state, field)];
-      const isOvertaken = !same(before, shown);
+      const isOvertaken = !same(unordered(before), unordered(shown));
       if (value === undefined) return isOvertaken ? undefined : this.#write(state, field, 'unset', undefined);
       const isAppend =
         Array.isArray(value) &&
@@ -234,7 +236,10 @@ export class Reference {
   }
 
   #enter(state: State, given: Omit<Entry, 'time'>): void {
-    const entry = { ...given, time: this.time };
+    // An addition follows those that its tab has, whatever the clocks.
+    const earlier =
+      given.kind === 'add' || given.kind === 'append' ? entriesOf(state, given.field, 'add', 'append') : [];
+    const entry = { ...given, time: Math.max(this.time, ...earlier.map(({ time }) => time + 1)) };
     state.entries = [...state.entries, entry];
     state.seen.add(entry);
   }
