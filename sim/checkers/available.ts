@@ -2,7 +2,7 @@
  * [L2] A store takes requests whatever happens around it, and each request gets an answer in the end. If the ring
  * accepts puts under quorum, none is refused for lack of other nodes. No node refuses a put for lack of storage while
  * its own disk takes writes, unless it is leaving. Nor does a put end with an unknown outcome then, however silent the other nodes are,
- * unless the node is still waiting for the ack of its own disk, or a node has refused the put for too many siblings.
+ * unless the node is still waiting for its own disk, or a node has refused the put for too many siblings.
  */
 
 import type { ClientReply } from '../../src/core/client-requests.ts';
@@ -31,6 +31,8 @@ export class AvailableChecker implements Observer {
   readonly #refusedAt = new Map<string, number>();
   /** For each node, the puts whose acks of its own disk it has yet to hear, by the ids of their messages. */
   readonly #ownAcks = new Map<string, Set<number>>();
+  /** For each node, the keys of the writes, and of the reads of entries, that its disk has yet to answer. */
+  readonly #atDisk = new Map<string, Map<string, readonly string[]>>();
   #lookAt = 0;
 
   constructor(world: World, clients: Pick<Clients, 'session'>) {
@@ -41,6 +43,7 @@ export class AvailableChecker implements Observer {
   stepped(host: Host, input: Input, ready?: Ready): void {
     const { now } = this.#world;
     this.#noteExcuses(host, input, ready);
+    this.#noteDisk(host, input, ready);
     if (now < this.#lookAt) return;
     this.#lookAt = now + lookEvery;
     for (const host of this.#world.hosts) {
@@ -71,6 +74,18 @@ export class AvailableChecker implements Observer {
     if (isForSiblings(message)) this.#refusedAt.set(id, now);
   }
 
+  /** A node that has yet to load a key reads its entry before it stores a put. A round's own ack is no message that waits. */
+  #noteDisk({ id }: Host, input: Input, ready: Ready | undefined): void {
+    const atDisk = this.#atDisk.get(id) ?? new Map<string, readonly string[]>();
+    this.#atDisk.set(id, atDisk);
+    if (input.type === 'opened') atDisk.clear();
+    if (input.type === 'read') atDisk.delete(`read ${input.id}`);
+    if (input.type === 'written' || input.type === 'write-failed') atDisk.delete(`write ${input.id}`);
+    for (const read of ready?.reads ?? []) if (read.withEntry) atDisk.set(`read ${read.id}`, [read.key]);
+    const keys = ready?.writes?.writes.flatMap((write) => (write.kind === 'key' ? write.key : []));
+    if (keys) atDisk.set(`write ${ready?.writes?.id}`, keys);
+  }
+
   answered(operation: ReadOperation | WriteOperation, reply: ClientReply): void {
     if (operation.kind === 'get' || reply.kind !== 'put' || reply.outcome.ok) return;
     const { error } = reply.outcome;
@@ -83,7 +98,9 @@ export class AvailableChecker implements Observer {
     const mayStore = !isLeaving && (this.#troubledAt.get(node) ?? -1) < invokedAt;
     if (error === 'storage' && mayStore)
       this.#world.report('L2', `${what} is refused for want of storage, and ${shortName(node)} has some`);
-    const isExcused = Boolean(this.#ownAcks.get(node)?.size) || (this.#refusedAt.get(node) ?? -1) >= invokedAt;
+    const isAtDisk = [...(this.#atDisk.get(node)?.values() ?? [])].some((keys) => keys.includes(key));
+    const isExcused =
+      isAtDisk || Boolean(this.#ownAcks.get(node)?.size) || (this.#refusedAt.get(node) ?? -1) >= invokedAt;
     if (error === 'unknown' && mayStore && !isExcused)
       this.#world.report('L2', `${what} has an unknown outcome, though ${shortName(node)} could store it`);
     this.#world.mark(`put refused: ${error}`);

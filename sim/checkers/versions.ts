@@ -57,7 +57,7 @@ export class VersionsChecker implements Observer {
     }
     for (const message of ownMessages(ready)) {
       if (message.type === 'store' && message.reason === 'put') this.#claims(message);
-      if (message.type === 'store-page') for (const state of message.states) this.#claims(state);
+      if (message.type === 'round') for (const state of message.puts?.states ?? []) this.#claims(state);
     }
   }
 

@@ -16,13 +16,13 @@ const slow = { up: 0.25, down: 0.25, roundTripMs: 60 };
 /** Counts the values that nodes are sent from now on. */
 function countValues({ wiretap }: World) {
   const names = new Set<string>();
-  const counts = { all: 0, repeated: 0, inPages: 0 };
+  const counts = { all: 0, repeated: 0, inRounds: 0 };
   wiretap.listeners.push((node, _, { sends }) => {
     for (const { to, message } of sends.filter(({ to }) => to !== node.id)) {
       for (const { key, live } of statesIn(message)) {
         for (const { dot } of live.filter(({ value }) => value !== undefined)) {
           counts.all += 1;
-          if (message.type === 'store-page') counts.inPages += 1;
+          if (message.type === 'round') counts.inRounds += 1;
           names.add(`${to} ${key} ${dotName(dot)}`);
         }
       }
@@ -50,12 +50,12 @@ async function assertSentOnce(world: World, page: Page, counts: ReturnType<typeo
 }
 
 export const importStories: Readonly<Record<string, Story>> = {
-  '[AE-11] [PAGE-1] a slow import reaches the keeper once, in pages': kept(async (world) => {
+  '[AE-11] [ROUND-1] a slow import reaches the keeper once, in rounds': kept(async (world) => {
     const page = await world.open(await world.found(world.addDevice(slow)));
     const counts = countValues(world);
     await addAll(page);
     await assertSentOnce(world, page, counts);
-    assert.ok(counts.inPages > 0.9 * items, `${counts.inPages} of ${items} items were sent in pages`);
+    assert.ok(counts.inRounds > 0.9 * items, `${counts.inRounds} of ${items} items were sent in rounds`);
   }),
 
   '[AE-11] a slow import reaches another device that shows the list once': unkept(async (world) => {

@@ -26,7 +26,6 @@ class Run {
     if (input.type === 'read' && input.found.entry) this.#load(this.reads.get(input.id) ?? '', input.found.entry);
     if (input.type !== 'request') return;
     if (input.request.kind === 'put') this.puts.set(input.id, input.request);
-    if (input.request.kind === 'save') this.puts.set(input.request.client, input.request.put);
   }
 
   #load(key: string, entry: KeyState): void {

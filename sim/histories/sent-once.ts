@@ -80,8 +80,8 @@ export class SentOnceChecker {
   }
 
   #sent(count: Count, { key, dot, size }: LongValue, message: Message): void {
-    // The answer to a get has the values, whether the get is alone or in a page ([VER-14]).
-    if (key === undefined || message.type === 'fetched-page') return;
+    // The answer to a get has the values, whether the get is alone or in a round ([VER-14]).
+    if (key === undefined) return;
     const name = `${key} ${dotName(dot)}`;
     const peer = this.#nodes.get(count.to);
     const isRecent = clock.now - (peer?.committedAt(key) ?? 0) < NEWS_MS;

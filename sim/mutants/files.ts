@@ -41,16 +41,9 @@ export const files: readonly Mutant[] = [
   },
   {
     name: 'own disk: a held put waits for the owners',
-    file: 'lists/hold/held-puts.ts',
-    find: 'dot === undefined && !env.leaves && env.holds.covers(key)',
-    replace: 'false',
-    test: 'tests/stores/files/own-disk.test.ts',
-  },
-  {
-    name: 'own disk: a held put waits for admission',
-    file: 'lists/hold/held-puts.ts',
-    find: 'if (!this.#isHeld(request)) return reply();',
-    replace: 'if (true) return reply();',
+    file: 'batching/commit-first.ts',
+    find: 'if (env.holds.covers(key)) return true;',
+    replace: 'if (env.holds.covers(key)) return false;',
     test: 'tests/stores/files/own-disk.test.ts',
   },
   {
@@ -62,7 +55,7 @@ export const files: readonly Mutant[] = [
   },
   {
     name: 'own disk: each quick edit takes bandwidth',
-    file: 'lists/hold/held-puts.ts',
+    file: 'batching/commit-first.ts',
     find: 'hasRoom(open) || put.isRefused',
     replace: 'true',
     test: 'tests/stores/files/own-disk.test.ts',

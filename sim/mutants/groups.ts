@@ -24,9 +24,9 @@ const besideLockedPhones: readonly Change[] = [
     replace: 'if (fanout.awaited.length > 0 && !get.kept.mayStandIn) return;',
   },
   {
-    name: 'locked phones: a page of gets leaves the keeper out',
-    file: 'batching/multi-get.ts',
-    find: 'r > 0 ? [] : env.keptNodes.readers()',
+    name: 'locked phones: a round of gets leaves the keeper out',
+    file: 'batching/round-gets.ts',
+    find: 'r > 0 ? [] : keptNodes.readers()',
     replace: '[]',
   },
 ];

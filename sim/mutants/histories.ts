@@ -56,9 +56,9 @@ export const histories: readonly Mutant[] = [
   },
   {
     name: 'histories: an edit reaches its own disk last',
-    file: 'lists/hold/held-puts.ts',
-    find: 'dot === undefined && !env.leaves && env.holds.covers(key)',
-    replace: 'false',
+    file: 'batching/commit-first.ts',
+    find: 'if (env.holds.covers(key)) return true;',
+    replace: 'if (env.holds.covers(key)) return false;',
     inHistories: {
       check: 'own-disk',
       story: '[PUT-18] [YJS-3] in a group, edits on a silent connection outlast a killed tab',

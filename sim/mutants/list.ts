@@ -1,6 +1,5 @@
 /** All planted bugs. */
 
-import { batching } from './batching.ts';
 import { claims } from './claims.ts';
 import { collections } from './collections.ts';
 import { crowd } from './crowd.ts';
@@ -12,7 +11,6 @@ import { histories } from './histories.ts';
 import { kept } from './kept.ts';
 import type { Mutant } from './mutant.ts';
 import { pacing } from './pacing.ts';
-import { pages } from './pages.ts';
 import { peers } from './peers.ts';
 import { presence } from './presence.ts';
 import { puts } from './puts.ts';
@@ -23,6 +21,7 @@ import { repair } from './repair.ts';
 import { rescues } from './rescues.ts';
 import { restores } from './restores.ts';
 import { ring } from './ring.ts';
+import { rounds } from './rounds.ts';
 import { shortVisits } from './short-visits.ts';
 import { silence } from './silence.ts';
 import { storage } from './storage.ts';
@@ -49,8 +48,7 @@ export const mutants: readonly Mutant[] = [
   ...writers,
   ...kept,
   ...shortVisits,
-  ...batching,
-  ...pages,
+  ...rounds,
   ...collections,
   ...everyday,
   ...unsynced,

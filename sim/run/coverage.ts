@@ -21,6 +21,7 @@ export class Coverage implements Observer {
     const { message } = input;
     if (message.type === 'refused') this.#world.mark('refused');
     if (message.type === 'store') this.#world.mark(`stored by ${message.reason}`);
+    if (message.type === 'round' && message.mayWait) this.#world.mark('round that may wait');
     if (message.type === 'probed') this.#world.mark('probed');
   }
 }
@@ -46,7 +47,7 @@ export const sometimes: readonly string[] = [
   'list incomplete',
   'anchor out of reach',
   'copy imported',
-  'gathered',
+  'round that may wait',
   // Results of faults
   'away for weeks',
   'away longer than the tombstone time',
@@ -74,10 +75,10 @@ export const sometimes: readonly string[] = [
   'hint-refused',
   'hint-stored',
   'pull',
-  'put-page',
-  'put-page-split',
-  'get-page',
-  'get-left-page',
+  'put-round',
+  'put-left-round',
+  'get-round',
+  'get-left-round',
   'read-from-disk',
   'read-repair',
   'reaped-version',

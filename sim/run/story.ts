@@ -144,6 +144,12 @@ export class Story implements Observer {
         return input.own ? 'sets its presence' : 'closes its presence';
       case 'hidden':
         return input.hidden ? 'is hidden' : 'is shown';
+      case 'abort':
+        return `client aborts (${input.ids.join(' ')})`;
+      case 'pause':
+        return input.isPaused ? 'pauses its requests' : 'resumes its requests';
+      case 'ending':
+        return 'is about to close its links';
       case 'wake':
         return 'timer';
       default:

@@ -32,7 +32,7 @@ export interface Setup extends Partial<Omit<NodeOptions, 'self' | 'seed' | 'weig
   /** With some seeds, every second node commits relaxed. A scenario that names none has no such nodes. */
   readonly seed?: number;
   readonly keysAtOnce?: number;
-  /** Whether all gets and puts come in bulk. Those that begin at one moment then share pages. */
+  /** Whether all gets and puts come in bulk. Those that begin at one moment then share rounds. */
   readonly isBulk?: boolean;
   /** The number of browsers, over which the nodes are spread in turn. By default, each node has its own. */
   readonly zones?: number;
@@ -120,7 +120,7 @@ export class Cluster {
           join: 'now',
           partitions: 16,
           ...options,
-          limits: { ...defaultOptions.limits, ...limits },
+          limits: { ...defaultOptions.limits, ...(isBulk && { leastRoundCalls: 2 }), ...limits },
           times: { ...defaultTimes, ...times },
         },
         zones,

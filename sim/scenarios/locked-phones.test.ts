@@ -52,7 +52,7 @@ test.each([false, true])(
     expect(club.read(reader, key, 2)).toEqual(['apple']);
     club.until(() => replies.length > 0, 'the answer to the get');
     expect(replies.map((reply) => reply.kind === 'get' && valuesOf(reply.outcome.siblings))).toEqual([['pear']]);
-    expect(club.mark('get-page') > 0).toBe(isBulk);
+    expect(club.mark('get-round') > 0).toBe(isBulk);
   },
 );
 

@@ -28,7 +28,8 @@ function load(cluster: Cluster, perSecond: number, seconds: number): () => numbe
 const median = (times: readonly number[]): number => times.toSorted((a, b) => a - b)[times.length >> 1] ?? 0;
 
 test('[OVR-1] [GET-3] too much load leaves few hints, and puts are as fast as before 5 s after it', () => {
-  const cluster = new Cluster(6);
+  // In this mode each put goes alone. Rounds would carry this load.
+  const cluster = new Cluster(6, { durability: 'one-strict' });
   cluster.wait(5000);
   for (const host of cluster.hosts) host.stepMs = 5;
   const usual = median(load(cluster, 20, 3)());

@@ -105,7 +105,7 @@ describe('[REQ-4] no request fails or takes over a second', () => {
     const keys = Array.from({ length: 30 }, (_, at) => `key ${at}`);
     const puts = keys.map((key) => cluster.begin(cluster.host(0), key, 'pear'));
     cluster.until(() => puts.every(({ replies }) => replies.length > 0), 'the receipts', 1000);
-    expect(cluster.mark('put-page')).toBeGreaterThan(0);
+    expect(cluster.mark('put-round')).toBeGreaterThan(0);
     expect(puts.filter((put) => !cluster.outcome(put).ok)).toEqual([]);
   });
 });
@@ -250,7 +250,7 @@ describe('[MEM-36] slow is not silent:', () => {
 
   test('in an overload, all requests are met, and pings are few', () => {
     const cluster = inOneWindow(new Cluster(8));
-    for (const tab of cluster.hosts) tab.stepMs = 3;
+    for (const tab of cluster.hosts) tab.stepMs = 7;
     const since = cluster.world.now;
     const requests = steadyLoad(cluster, cluster.hosts, 3, 62);
     expect(Math.max(...requests.map(({ ms }) => ms))).toBeGreaterThan(2000);

@@ -161,6 +161,9 @@ export class Recorder implements Observer {
       case 'presence':
       case 'written':
       case 'read':
+      case 'abort':
+      case 'pause':
+      case 'ending':
       case 'wake':
         return;
       default:

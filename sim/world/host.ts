@@ -3,7 +3,6 @@
  * while the host is up. After a pause, the host handles all waiting inputs in order.
  */
 
-import { Batcher, type Released } from '../../src/core/batching/batcher.ts';
 import { ClientLoad, isBatchable } from '../../src/core/batching/client-load.ts';
 import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
 import type { NodeOptions } from '../../src/core/config.ts';
@@ -23,7 +22,8 @@ import type { Plan } from './plan.ts';
 import type { SeededRandom } from './random.ts';
 
 /** The part of a core that the simulator uses. */
-export type Core = Pick<RingNode, 'step' | 'env' | 'view' | 'syncView' | 'explain' | 'held' | 'state' | 'root'>;
+export type Core = Pick<RingNode, 'step' | 'env' | 'view' | 'syncView' | 'explain' | 'held' | 'state' | 'root'> &
+  Partial<Pick<RingNode, 'awaitsRound'>>;
 export type CreateCore = (options: NodeOptions) => Core;
 
 export interface HostEvents {
@@ -35,8 +35,6 @@ export interface HostEvents {
   replied(host: Host, id: number, reply: ClientReply): void;
   stepped(host: Host, input: Input, ready: Ready): void;
   committed(host: Host, batch: WriteBatch): void;
-  /** A cycle has released several writes or messages together ([BATCH-2]). */
-  gathered?(): void;
 }
 
 type HostPlan = Pick<Plan, 'diskLatency' | 'keysAtOnce' | 'isBusy' | 'isBulk'>;
@@ -83,9 +81,6 @@ export class Host {
   #load = new ClientLoad();
   /** The gets and puts that have no reply yet. */
   readonly #underWay = new Set<number>();
-  #batcher = new Batcher();
-  /** The batcher's deadline for which a timer is set. */
-  #batchAt = Number.POSITIVE_INFINITY;
   #reads = new Map<number, Read>();
   #wakeAt = Number.POSITIVE_INFINITY;
   readonly #keysAtOnce: number;
@@ -135,7 +130,7 @@ export class Host {
 
   /** Messages and answers that wait for the end of a write, and inputs that wait for the host. */
   get waiting(): number {
-    return this.#backlog.length + this.#reads.size + this.#waitingSends.size + this.#batcher.size;
+    return this.#backlog.length + this.#reads.size + this.#waitingSends.size + Number(this.#core?.awaitsRound ?? 0);
   }
 
   /** Mean ms from an input to its step, for a slow processor. 0: at once. */
@@ -150,8 +145,6 @@ export class Host {
     const wakeAt = this.#wakeAt;
     this.#wakeAt = Number.POSITIVE_INFINITY;
     this.#scheduleWake(wakeAt);
-    this.#batchAt = Number.POSITIVE_INFINITY;
-    this.#scheduleBatch();
   }
 
   /** Opens the disk and starts a new process. Returns what the disk has. */
@@ -186,8 +179,6 @@ export class Host {
     this.#load = new ClientLoad();
     this.#underWay.clear();
     this.#bulk = [];
-    this.#batcher = new Batcher();
-    this.#batchAt = Number.POSITIVE_INFINITY;
     this.#reads = new Map();
     this.#wakeAt = Number.POSITIVE_INFINITY;
   }
@@ -224,10 +215,7 @@ export class Host {
   /** Takes one step of the core, at once or after the pause. */
   feed(input: Input): void {
     if (input.type === 'message') this.#load.interrupted();
-    this.#whenUp(() => {
-      if (input.type === 'hidden' && input.hidden) this.flush();
-      this.#step(input);
-    });
+    this.#whenUp(() => this.#step(input));
   }
 
   request(id: number, request: ClientRequest): void {
@@ -248,9 +236,9 @@ export class Host {
     this.#events.at(this.#events.now() + bulkMs, turn);
   }
 
-  /** Releases the batches, as a page does when it is hidden or closed ([BATCH-4]). */
+  /** Ends the wait for a round, as a page does before it closes its links ([ROUND-7]). */
   flush(): void {
-    if (this.state === 'up') this.#release(this.#batcher.flush());
+    if (this.state === 'up' && this.#core?.awaitsRound) this.#step({ type: 'ending' });
   }
 
   /**
@@ -267,7 +255,6 @@ export class Host {
     for (const id of writes) this.#whenUp(() => this.#ended(id, false, true));
     const reopen = this.#later(() => {
       // All requests to the lost database end before the next one is open.
-      this.#batcher.takeWrites();
       for (const id of this.#waitingSends.writes()) this.#ended(id, false, true);
       this.#step(this.#inParts(this.#open()));
       for (const read of [...this.#reads.values()]) this.#read(read);
@@ -348,17 +335,16 @@ export class Host {
     const ready = this.#core.step(this.localNow, input);
     // Observers see the step before any node gets an answer from it.
     this.#events.stepped(this, input, ready);
-    this.#perform(input, ready);
+    this.#perform(ready);
     this.#scheduleWake(ready.wakeAt);
     this.#load.stepped(this.localNow);
-    // A timer may be late. Inputs of one moment stand for one turn, so the batcher is asked only about earlier deadlines.
-    if (this.#batchAt < this.localNow - 1) this.#releaseDue();
-    else this.#scheduleBatch();
   }
 
-  #perform(input: Input, ready: Ready): void {
-    const { writes, reads } = ready;
-    this.#release(this.#batcher.take(input, { writes, reads, sends: this.#waitingSends.take(ready) }), reads);
+  #perform(ready: Ready): void {
+    const sends = this.#waitingSends.take(ready);
+    if (ready.writes) this.#write(ready.writes);
+    for (const read of ready.reads) this.#read(read);
+    for (const send of sends) this.#send(send);
     if (ready.dial !== undefined) {
       this.dial = new Set(ready.dial);
       const { isMember = false, hangUp = [] } = ready.links ?? {};
@@ -371,12 +357,6 @@ export class Host {
       if (this.#underWay.delete(id)) this.#load.replied();
       this.#events.replied(this, id, reply);
     }
-  }
-
-  #release({ writes, sends }: Released, reads: readonly Read[] = []): void {
-    for (const batch of writes) this.#write(batch);
-    for (const read of reads) this.#read(read);
-    for (const send of sends) this.#send(send);
   }
 
   #write(batch: WriteBatch): void {
@@ -409,8 +389,7 @@ export class Host {
   #ended(id: number, ok: boolean, isClosed = false): void {
     if (!this.#waitingSends.isUnderWay(id)) return;
     this.#step(ok ? { type: 'written', id } : { type: 'write-failed', id, isClosed });
-    this.#release(this.#batcher.ended(this.localNow, id, this.#waitingSends.release(id, ok)));
-    this.#scheduleBatch();
+    for (const ack of this.#waitingSends.release(id, ok)) this.#send(ack);
   }
 
   #answer(id: number, found: Found): void {
@@ -425,23 +404,6 @@ export class Host {
       this.#wakeAt = Number.POSITIVE_INFINITY;
       this.#step({ type: 'wake', wall: this.clock.wall });
     });
-  }
-
-  #scheduleBatch(): void {
-    const dueAt = Math.max(this.#batcher.dueAt, this.localNow);
-    if (dueAt >= this.#batchAt) return;
-    this.#batchAt = dueAt;
-    this.#setTimer(dueAt, () => {
-      if (this.#batchAt === dueAt) this.#releaseDue();
-    });
-  }
-
-  #releaseDue(): void {
-    this.#batchAt = Number.POSITIVE_INFINITY;
-    const released = this.#batcher.due(this.localNow);
-    if (released.writes.length > 1 || released.sends.length > 1) this.#events.gathered?.();
-    this.#release(released);
-    this.#scheduleBatch();
   }
 
   /** `at`: by this host's clock. */

@@ -6,10 +6,14 @@ const LONG_BYTES = 4096;
 /** The answers to gets name no key. */
 export type LongValue = Told & { readonly key: string | undefined };
 
+function statesOf(message: Message): readonly object[] {
+  if (message.type !== 'round') return 'states' in message ? message.states : [message];
+  return [...(message.puts?.states ?? []), ...(message.answers?.states.filter((state) => state !== false) ?? [])];
+}
+
 export function longValuesIn(message: Message): LongValue[] {
   if (message.type === 'relay') return longValuesIn(message.message);
-  const states: readonly object[] = 'states' in message ? message.states : [message];
-  return states.flatMap(({ key, live = [] }: { key?: string; live?: readonly Told[] }) =>
+  return statesOf(message).flatMap(({ key, live = [] }: { key?: string; live?: readonly Told[] }) =>
     live.flatMap((version) => (version.value && version.size >= LONG_BYTES ? [{ ...version, key }] : [])),
   );
 }

@@ -150,9 +150,9 @@ export interface Plan {
   readonly someOnlyVisit: boolean;
   /** The share of the pairs of tabs that can never link. If it is set, the first node is a kept node (mesh.ts). */
   readonly missingLinks?: number;
-  /** If true, every get and put may wait, as on a node with far more requests than a run has ([BATCH-2]). */
+  /** If true, every get and put may wait, as on a node with far more requests than a run has ([ROUND-5]). */
   readonly isBusy?: boolean;
-  /** Whether all gets and puts come in bulk ([PAGE-1]). */
+  /** Whether all gets and puts come in bulk ([ROUND-1]). */
   readonly isBulk?: boolean;
   /** If true, each tab also edits a collection (`withCollections`). */
   readonly hasCollections?: boolean;
@@ -261,7 +261,7 @@ export const sometimesBusy = (plan: Plan): Plan =>
 /** In one of four other runs, all gets and puts go in pages. Few come at the same time, so even a single one makes a page. */
 export function sometimesBulk(plan: Plan): Plan {
   if (plan.isBusy || !new SeededRandom(plan.seed + 2_700_000_023).chance(0.25)) return plan;
-  return { ...plan, isBulk: true, node: { ...plan.node, limits: { ...plan.node.limits, leastPageKeys: 1 } } };
+  return { ...plan, isBulk: true, node: { ...plan.node, limits: { ...plan.node.limits, leastRoundCalls: 1 } } };
 }
 
 /** Draws the settings of a run from a seed. `without` names faults to leave out. */

@@ -35,8 +35,11 @@ export function describeInput(input: Input): string {
       return input.own ? 'presence' : 'no presence';
     case 'hidden':
       return input.hidden ? 'hidden' : 'shown';
+    case 'abort':
+    case 'pause':
+    case 'ending':
     case 'wake':
-      return 'wake';
+      return input.type;
     default:
       return input satisfies never;
   }

@@ -70,6 +70,17 @@ export class Vocabulary {
   }
 
   /** The same with the values, and with all that was seen. */
+  #round({ puts, gets, acks, answers, mayWait }: MessageOf<'round'>): string {
+    const parts = [
+      acks && `${acks.count} stored`,
+      answers && `have ${answers.states.map((state) => (state ? this.#told(state) : 'to be asked alone')).join(', ')}`,
+      puts && `store: ${puts.states.map((state) => `${state.key} ${this.#told(state)}`).join(', ')}`,
+      gets && `what do you have of ${gets.keys.map(([key]) => key).join(' ')}?`,
+      mayWait && 'in your next round',
+    ];
+    return parts.filter(Boolean).join('; ');
+  }
+
   #told({ seen, live }: { readonly seen: Seen; readonly live: readonly Told[] }): string {
     const values = this.#sorted(live, ({ dot }) => dot).map(({ dot, value }) => {
       return `${this.dot(dot)} ${value ? quoted(value) : 'a long value'}`;
@@ -95,8 +106,6 @@ export class Vocabulary {
       }
       case 'put':
         return this.#put(request);
-      case 'save':
-        return `save ${request.put.key}`;
       case 'inspect':
       case 'watch':
         return `${request.kind} ${request.key}`;
@@ -215,7 +224,6 @@ export class Vocabulary {
         return message.strict ? 'stored' : 'stored, relaxed';
       case 'refused':
         if (message.why === 'seen') return 'what else had the writer seen?';
-        if (message.why === 'page') return 'one by one, please';
         return message.why === 'siblings' ? 'too many siblings' : 'refused';
       case 'fetch':
         return `what do you have of ${message.key}?${message.brief ? ' No values' : ''}`;
@@ -225,12 +233,8 @@ export class Vocabulary {
           message.settled ? '' : ', but may lack something',
           message.lost ? ', and has lost some of it' : '',
         ].join('');
-      case 'store-page':
-        return `store: ${message.states.map((state) => `${state.key} ${this.#told(state)}`).join(', ')}`;
-      case 'fetch-page':
-        return `what do you have of ${message.keys.join(' ')}?`;
-      case 'fetched-page':
-        return `have ${message.states.map((state) => `${state.key} ${this.#told(state)}`).join(', ') || 'to be asked one by one'}`;
+      case 'round':
+        return this.#round(message);
       case 'load':
         return `the values of ${message.dots.map((dot) => this.dot(dot)).join(' ')} of ${message.key}?`;
       case 'loaded':
@@ -385,9 +389,7 @@ type DataType =
   | 'offer'
   | 'lacking'
   | 'store'
-  | 'store-page'
-  | 'fetch-page'
-  | 'fetched-page'
+  | 'round'
   | 'stored'
   | 'refused'
   | 'fetch'

@@ -247,7 +247,6 @@ export class World {
         if (hasJoined) this.discovery.turned(dialling);
         this.signalingServer.dialled(dialling);
       },
-      gathered: () => this.mark('gathered'),
       replied: (asked, id, reply) => this.#replied(asked, id, reply),
       stepped: (stepped, input, ready) => this.#stepped(stepped, input, ready),
       committed: (owner, batch) => this.tell((observer) => observer.committed?.(owner, batch)),

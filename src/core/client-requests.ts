@@ -56,8 +56,6 @@ export type ClientRequest =
       readonly isPatient?: true;
     }
   | PutRequest
-  /** Commits the put of a held key that waits for admission ([PUT-18]). The put itself must follow, with the id `client`. */
-  | { readonly kind: 'save'; readonly client: number; readonly put: PutRequest }
   | {
       readonly kind: 'inspect';
       readonly key: string;

@@ -66,11 +66,11 @@ export const limits = {
   /** [AE-1] [KEY-3] The most that one message lists: bytes, and keys. */
   listBytes: 8_388_608,
   listKeys: 1000,
-  /** [AE-8] [PAGE-1] The most that a page of a pull, a multi-put or a multi-get has: keys, and bytes. Its receiver takes it in one step. */
+  /** [AE-8] [ROUND-1] The most that a page of a pull, or a round, has: keys, and bytes. Its receiver takes it in one step. */
   pageKeys: 256,
   pageBytes: 131_072,
-  /** [PAGE-1] Fewer gets or puts than this go one by one. */
-  leastPageKeys: 2,
+  /** [ROUND-1] If fewer gets and puts than this come together, they go alone. */
+  leastRoundCalls: 8,
   /** [AE-7] A new owner pulls if a peer has at least this many of its empty partitions. Fewer are compared as quickly. */
   pullPartitions: 8,
   /** [AE-3] Bytes of states under way from one node to another. A lane takes 32 MiB, and has other messages, too ([NET-1]). */

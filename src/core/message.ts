@@ -10,7 +10,8 @@ import type { KeyContext, KeyState, StatePart, Version, VersionMetadata } from '
 import type { Actor, Dot, NodeId, Partition } from './ids.ts';
 import type { GroupMessage, GroupStatus } from './messages/group-messages.ts';
 import type { Period, PeriodSummary } from './messages/periods.ts';
-import type { KeyedState, PrefixMessage } from './messages/prefix-messages.ts';
+import type { PrefixMessage } from './messages/prefix-messages.ts';
+import type { RoundMessage } from './messages/round-message.ts';
 import type { SyncedBy } from './notes/sync-note.ts';
 
 /**
@@ -60,7 +61,7 @@ export interface Listed extends KeyState {
 /** Keys that follow each other at a node, and the digest of their states ([KEY-9]). */
 export type ListedRun = readonly [first: string, last: string, digest: string];
 
-/** One key in a `page` or a `store-page` message. */
+/** One key in a `page` message. */
 export interface PagedState extends KeyState<Version> {
   readonly key: string;
 }
@@ -182,8 +183,6 @@ export type Relayed =
       readonly standIns?: readonly Hinted[];
       /** Whether the commit must be strict. */
       readonly strict: boolean;
-      /** Set by a busy coordinator: the receiver may gather this request with others ([BATCH-2]). */
-      readonly mayWait?: true;
     }
   /** As a `store` of a copy, but it has only some of the values, or none. A receiver that still lacks one answers `lacking` ([NET-18], [VER-4]). */
   | {
@@ -202,10 +201,9 @@ export type Relayed =
   | { readonly type: 'stored'; readonly id: number; readonly strict: boolean }
   /**
    * `siblings`: the key has too many for a put that replaces none of them
-   * ([VER-6]). `seen`: the receiver is to send the whole state, with all writers and versions. `page`: nothing of a `store-page` is stored, and the
-   * receiver is to send its puts one by one.
+   * ([VER-6]). `seen`: the receiver is to send the whole state, with all writers and versions.
    */
-  | { readonly type: 'refused'; readonly id: number; readonly why?: 'siblings' | 'seen' | 'page' }
+  | { readonly type: 'refused'; readonly id: number; readonly why?: 'siblings' | 'seen' }
   /** `brief`: without any values. `knows`: digest of the dots that the asker has seen, which the answer need not repeat ([VER-9]). */
   | {
       readonly type: 'fetch';
@@ -215,8 +213,6 @@ export type Relayed =
       readonly knows?: string;
       /** The answer's `seen` also has the reaped writes of these writers ([REAP-14]). */
       readonly writers?: readonly Actor[];
-      /** As in `store`. */
-      readonly mayWait?: true;
     }
   | {
       readonly type: 'fetched';
@@ -247,23 +243,8 @@ export type Relayed =
     }
   /** `key`: set if the receiver stores it. */
   | ({ readonly type: 'loaded'; readonly id: number; readonly key?: string } & StatePart)
-  // Many gets or puts at once [PAGE-1]. These messages go by direct links only, whose progress the sender sees ([NET-14]).
-  /** Puts of distinct keys, for an owner. One `stored` or `refused` answers all of them. */
-  | {
-      readonly type: 'store-page';
-      readonly id: number;
-      readonly states: readonly PagedState[];
-      readonly strict: boolean;
-    }
-  | {
-      readonly type: 'fetch-page';
-      readonly id: number;
-      readonly keys: readonly string[];
-      /** For each key, as in `fetch`. */
-      readonly writers?: readonly (readonly Actor[])[];
-    }
-  /** Leaves out the keys that do not fit, and those of which the sender may lack something. */
-  | { readonly type: 'fetched-page'; readonly id: number; readonly states: readonly KeyedState[] }
+  // Many gets and puts at once. A round begins only on direct links, whose progress the sender sees ([NET-14]).
+  | RoundMessage
   // Watchers [WATCH-1]
   | {
       readonly type: 'watch';

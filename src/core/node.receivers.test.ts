@@ -1,9 +1,9 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { MultiAnswers } from './batching/multi-answers.ts';
-import { MultiGets } from './batching/multi-get.ts';
-import { MultiPuts } from './batching/multi-put.ts';
 import { PullAnswers } from './batching/pull-answers.ts';
 import { Pulls } from './batching/pulls.ts';
+import { RoundGets } from './batching/round-gets.ts';
+import { RoundPuts } from './batching/round-puts.ts';
+import { Rounds } from './batching/rounds.ts';
 import type { ClientRequest } from './client-requests.ts';
 import { defaultOptions } from './config.ts';
 import { OutVoting } from './devices/absence/out-voting.ts';
@@ -53,8 +53,7 @@ const receivers: {
   'hub-lost': [{ type: 'hub-lost', node: peer }, 'ListedPeers'],
   'relay-offer': [{ type: 'relay-offer', nodes: [] }, 'RelayedLinks'],
   fetch: [{ type: 'fetch', id: 1, key: 'k' }, 'ReplicaAnswers'],
-  'store-page': [{ type: 'store-page', id: 1, states: [], strict: true }, 'MultiAnswers'],
-  'fetch-page': [{ type: 'fetch-page', id: 1, keys: [] }, 'MultiAnswers'],
+  round: [{ type: 'round' }, 'Rounds'],
   load: [{ type: 'load', id: 1, key: 'k', dots: [] }, 'ReplicaAnswers'],
   watch: [{ type: 'watch', key: 'k', lease: 0 }, 'WatchAnswers'],
   changed: [{ type: 'changed', key: 'k', seen: [], live: [], settled: true }, 'Watches'],
@@ -98,7 +97,6 @@ const answers: { readonly [T in Answer['type']]: (id: number) => Extract<Message
   stored: (id) => ({ type: 'stored', id, strict: true }),
   refused: (id) => ({ type: 'refused', id }),
   fetched: (id) => ({ type: 'fetched', id, seen: [], live: [], settled: true }),
-  'fetched-page': (id) => ({ type: 'fetched-page', id, states: [] }),
   lacking: (id) => ({ type: 'lacking', id, dots: [] }),
   loaded: (id) => ({ type: 'loaded', id, seen: [], live: [] }),
 };
@@ -106,8 +104,8 @@ const answers: { readonly [T in Answer['type']]: (id: number) => Extract<Message
 const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly prototype: CallOwner }>> = {
   put: Puts,
   get: Gets,
-  'multi-put': MultiPuts,
-  'multi-get': MultiGets,
+  'round-put': RoundPuts,
+  'round-get': RoundGets,
   load: Loads,
   inspect: Inspections,
   search: Searches,
@@ -119,7 +117,7 @@ const messageParts = [
   Group,
   ReplicaAnswers,
   WatchAnswers,
-  MultiAnswers,
+  Rounds,
   Watches,
   Membership,
   Detector,
@@ -145,7 +143,7 @@ beforeEach(() => {
   vi.spyOn(ListedPeers.prototype, 'hubLost').mockImplementation(note('ListedPeers'));
   vi.spyOn(RelayRole.prototype, 'requested').mockImplementation(note('RelayRole'));
   vi.spyOn(RelayedLinks.prototype, 'announced').mockImplementation(() => note('RelayedLinks')() || []);
-  for (const part of Object.values(callers))
+  for (const part of Object.values(callers).filter(({ prototype }) => prototype.answered))
     vi.spyOn(part.prototype, 'answered').mockImplementation(note(`${part.name} answered`));
 });
 
@@ -207,12 +205,14 @@ const inputs: Record<Input['type'], true> = {
   crowd: true,
   presence: true,
   hidden: true,
+  abort: true,
+  pause: true,
+  ending: true,
   wake: true,
 };
 const requests: Record<ClientRequest['kind'], true> = {
   get: true,
   put: true,
-  save: true,
   inspect: true,
   keys: true,
   watch: true,
@@ -243,6 +243,7 @@ const timers: Record<Timer['kind'], true> = {
   lease: true,
   presence: true,
   prefix: true,
+  round: true,
   pull: true,
   hints: true,
   'anti-entropy': true,

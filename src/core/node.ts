@@ -3,6 +3,7 @@
  * parts include the extensions (wiring/compose.ts). This file only adds what observers ask of those.
  */
 
+import type { Window } from './batching/window.ts';
 import type { Needs } from './capabilities/needs.ts';
 import type { NodeOptions } from './config.ts';
 import { outcomeOfStored } from './devices/unsynced/stored-outcome.ts';
@@ -27,6 +28,15 @@ export class RingNode extends DynamoNode {
   /** The ring and its times, as this node knows them. */
   get env(): Needs<'reach' | 'holds' | 'crowd'> {
     return this.#parts.env;
+  }
+
+  get window(): Pick<Window, 'limit' | 'waiting' | 'waitingBytes' | 'isUntouched'> {
+    return this.#parts.window;
+  }
+
+  /** Whether calls or messages wait for a round, which the input `ending` would send. */
+  get awaitsRound(): boolean {
+    return this.#parts.rounds.isWaiting;
   }
 
   /** Whether some entries of the storage are not loaded yet ([STO-7]). */

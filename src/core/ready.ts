@@ -11,8 +11,6 @@
  *    If a message is addressed to this node, feed it back as an input. Such a message always has `after`;
  * 3. answer each of `reads`, in any order. If the storage is lost first, answer from the next one;
  * 4. hand `replies` to their clients, keep links to the nodes in `dial`, and call with `wake` at `wakeAt` at the latest.
- *
- * Under load, a driver delays some of these writes and messages for a bounded time: see batching/batcher.ts.
  */
 
 import type { ClientReply, ClientRequest } from './client-requests.ts';
@@ -37,13 +35,21 @@ export type Input =
       readonly type: 'request';
       readonly id: number;
       readonly request: ClientRequest;
-      /** The node is busy, so this get or put may be gathered with others ([BATCH-1]). */
+      /** The node is busy, so this get or put may wait for its next round ([ROUND-4]). */
       readonly mayWait?: boolean;
-      /** The request is one of many, and begins with the next input of another kind. Feed `wake` after the last one ([PAGE-1]). */
+      /** The client may abort the request. */
+      readonly mayAbort?: boolean;
+      /** The request is one of many, and begins with the next input of another kind. Feed `wake` after the last one ([ROUND-1]). */
       readonly isBulk?: boolean;
       /** Another input follows at once. The effects of this input come with the Ready of that one, so that both share a write. */
       readonly isFollowed?: boolean;
     }
+  /** The client no longer waits for these requests. Each that has had no effect so far is dropped, and its reply is `done`. */
+  | { readonly type: 'abort'; readonly ids: readonly number[] }
+  /** While paused, no request asks other nodes ([PUT-16]). */
+  | { readonly type: 'pause'; readonly isPaused: boolean }
+  /** The links are about to close, so nothing may wait for a round ([ROUND-7]). */
+  | { readonly type: 'ending' }
   | { readonly type: 'written'; readonly id: number }
   /** `isClosed`: the database is closed, and is being opened again. */
   | { readonly type: 'write-failed'; readonly id: number; readonly isClosed?: boolean }

@@ -255,7 +255,7 @@ test('[SIG-7] a tab that ended without a goodbye is not waited for once it was a
   transport.stop();
 });
 
-test('[BATCH-4] when the page is left, the node is told while its links are still open', async () => {
+test('[ROUND-7] when the page is left, the node is told while its links are still open', async () => {
   vi.useFakeTimers();
   vi.stubGlobal('WebSocket', Socket);
   const page = new EventTarget();

@@ -1,15 +1,15 @@
 /**
  * Drives one node: gathers inputs, steps, and performs each Ready as `core/ready.ts` demands. The
- * invariant: a message with `after` leaves only once storage has completed that write. Nothing else waits,
- * except in the Batcher.
+ * invariant: a message with `after` leaves only once storage has completed that write. Nothing else waits.
  */
 
 import { ClosedError } from '../api/errors.ts';
 import { type Ports, reachesRoom, type Stored, type TransportHandlers, type TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import { nextTask } from '../async/next-task.ts';
-import { Batcher, type Released } from '../core/batching/batcher.ts';
+import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { ClientLoad, isBatchable, isLongPut } from '../core/batching/client-load.ts';
+import { bytesOfRequest } from '../core/batching/request-bytes.ts';
 import type { ClientReply, ClientRequest, WatchPrefixRequest } from '../core/client-requests.ts';
 import { keeperZone } from '../core/dynamo/ring/kept.ts';
 import type { Dot, NodeId } from '../core/ids.ts';
@@ -34,7 +34,7 @@ import type { LateStart } from './late-start.ts';
 import { LatencyHistogram } from './latency.ts';
 import { MessageFaults } from './message-faults.ts';
 import { OverloadDetector } from './overload-detector.ts';
-import { type Handed, type JoinedPut, PendingRequests } from './pending-requests.ts';
+import { type Asked, PendingRequests } from './pending-requests.ts';
 import type { PrefixReader } from './prefix-reading.ts';
 import { Quota } from './quota.ts';
 import { Traces } from './traces.ts';
@@ -81,11 +81,11 @@ export class Driver {
   readonly #inputs: InputQueue;
   readonly #waitingSends = new WaitingSends();
   readonly #load = new ClientLoad();
-  readonly #batcher = new Batcher();
   /** The last message: it is encoded once for all its receivers. */
   #encoded: { readonly message: Message; readonly bytes: Uint8Array } | undefined;
   #node: Pick<RingNode, 'step'> | undefined;
   #env: Pick<RingNode['env'], 'holds' | 'ring' | 'zone'> | undefined;
+  #awaitsRound: () => boolean = () => false;
   #self: NodeId = '';
   #unlinked: readonly NodeId[] = [];
   /** Whether the core takes the signaling server to have answered since the start ([PUT-15]). */
@@ -122,10 +122,7 @@ export class Driver {
     this.#overload = new OverloadDetector(this.deadlines, this.#alarms);
     this.#inputs = new InputQueue(this.deadlines, {
       step: (input) => this.#step(input),
-      turnEnded: () => {
-        this.#load.stepped(this.deadlines.now());
-        this.#releaseDue();
-      },
+      turnEnded: () => this.#load.stepped(this.deadlines.now()),
       failed: (error) => this.#crash(error),
     });
     this.#disk = new DriverDisk(ports.storage, this.deadlines, this.#alarms, {
@@ -181,7 +178,10 @@ export class Driver {
   }
 
   /** Starts the transport and the node's turns. A postponed node takes its first turn within this call. */
-  start(self: NodeId, node: Pick<RingNode, 'step'> & Partial<Pick<RingNode, 'env' | 'state'>>): void {
+  start(
+    self: NodeId,
+    node: Pick<RingNode, 'step'> & Partial<Pick<RingNode, 'env' | 'state' | 'window' | 'awaitsRound'>>,
+  ): void {
     if (this.#inputs.isClosed || this.closed.aborted) {
       // A closed store still has a view. Another tab may have the node by now, so no effect of this step is carried out.
       const opened = this.#inputs.first;
@@ -190,6 +190,8 @@ export class Driver {
     }
     this.#self = self;
     this.#env = node.env;
+    this.#awaitsRound = () => node.awaitsRound === true;
+    if (node.window) this.requests.window = node.window;
     this.#node = this.traces.around(self, node);
     this.quota.refresh();
     this.#inputs.begin();
@@ -227,15 +229,9 @@ export class Driver {
 
   #opened({ rest, ...opened }: Stored): void {
     this.#unseenOpenings += 1;
-    this.#failWrites(this.#batcher.takeWrites());
     this.#inputs.feed({ type: 'opened', opened, more: rest !== undefined });
     if (rest && validSummary(opened)) this.#disk.defer(rest);
     else if (rest) void this.#disk.readRest(rest, opened.alive?.holds !== undefined);
-  }
-
-  /** The next database must not get them: its entries are read already, so the core would not know of them ([STO-2]). */
-  #failWrites(writes: readonly WriteBatch[]): void {
-    for (const { id } of writes) this.#inputs.completed(id, false, true);
   }
 
   /**
@@ -275,72 +271,70 @@ export class Driver {
   /**
    * Passes a client's request to the core, and resolves with its reply.
    * Rejects with OverloadedError, StorageError, ClosedError, or the signal's reason.
-   * Under load, a request waits for its turn ([OVR-1]). `atTurn` then returns its current form.
-   * `isBulk`: the request is one of many that are sent together, so it shares a page with them ([PAGE-1]), and waits for no batch ([BATCH-1]).
+   * `isBulk`: the request is one of many, as in an import. Single requests pass it ([OVR-1]), and it waits for no pause ([ROUND-4]).
    * `named` is called when the write of a put has its dot.
    */
   request(
     request: ClientRequest,
     signal?: AbortSignal,
-    atTurn = () => request,
     isBulk = false,
     named?: (dot: Dot) => void,
   ): Promise<ClientReply> {
+    let unfollow: (() => void) | undefined;
+    const reply = new Promise<ClientReply>((resolve, reject) => {
+      throwIfAborted(signal);
+      const [id = 0] = this.requestTogether([{ request, named, resolve, reject }], isBulk, signal !== undefined);
+      if (signal === undefined) return;
+      unfollow = onAbort([signal], (reason) => {
+        // If the signal ends with the store, `close` has the right error for each request.
+        if (this.closed.aborted) return;
+        reject(reason);
+        this.#inputs.abort(id);
+      });
+    });
+    return unfollow ? reply.finally(unfollow) : reply;
+  }
+
+  /** As `request`, for requests whose puts of held keys share one commit. Returns their ids. Throws if they are refused, which they are as a whole. */
+  requestTogether(all: readonly Asked[], isBulk: boolean, mayAbort = false): number[] {
     this.startNow();
     // A transport need not call `changed` when its signaling server answers for the first time.
     if (!this.#isIntroduced) this.#reportUnlinked();
-    const { underWay } = this.requests.load;
-    const mayWait =
-      !isBulk && isBatchable(request) && !isLongPut(request) && this.#load.asked(this.deadlines.now(), underWay);
-    const send = (id: number): void => {
+    const { requests } = this;
+    requests.check(all.reduce((sum, { request }) => sum + bytesOfRequest(request), 0));
+    const isShort = !isBulk && all.every(({ request }) => isBatchable(request) && !isLongPut(request));
+    const mayWait = isShort && this.#load.asked(this.deadlines.now(), requests.size);
+    const ids = all.map((asked, at) => {
+      const id = requests.add(asked, isBulk);
       this.#inputs.feed({
         type: 'request',
         id,
-        request: atTurn(),
-        ...(mayWait && { mayWait }),
-        ...(isBulk && { isBulk }),
+        request: asked.request,
+        mayWait,
+        mayAbort,
+        isBulk,
+        isFollowed: at < all.length - 1,
       });
-      if (isBulk) this.#endBulkSoon();
-    };
-    const isHeld = request.kind === 'put' && !request.isLocal && !request.dot && this.#env?.holds.covers(request.key);
-    const save = isHeld
-      ? (client: number) => this.request({ kind: 'save', client, put: request }, undefined, undefined, isBulk)
-      : undefined;
-    return this.requests.ask(request, send, signal, { mayWait, isBulk, named }, save);
+      return id;
+    });
+    if (isBulk) this.#endBulkSoon(requests.size === all.length);
+    return ids;
   }
 
-  /** As `request`, for puts of held keys that this node commits in one write. Throws if they are refused. */
-  requestTogether(puts: readonly JoinedPut[], isBulk: boolean): void {
-    this.startNow();
-    if (!this.#isIntroduced) this.#reportUnlinked();
-    const isShort = !isBulk && !puts.some(({ request }) => isLongPut(request));
-    const mayWait = isShort && this.#load.asked(this.deadlines.now(), this.requests.load.underWay);
-    const inputOf = ({ id, request }: Handed) =>
-      ({
-        type: 'request',
-        id,
-        request,
-        ...(mayWait && request.kind === 'put' && { mayWait }),
-        ...(isBulk && { isBulk }),
-      }) as const;
-    const commit = (requests: readonly Handed[]): void => {
-      this.#inputs.feedTogether(requests.map(inputOf));
-      if (isBulk) this.#inputs.feed({ type: 'wake' });
-    };
-    this.requests.askTogether(puts, { mayWait, isBulk }, commit, (put) => {
-      this.#inputs.feed(inputOf(put));
-      if (isBulk) this.#endBulkSoon();
-    });
+  /** Until the promise has settled, no request asks other nodes. Puts still reach this node's disk at once ([PUT-18]). */
+  pauseRequests(until: Promise<unknown>): void {
+    const resume = (): void => this.#inputs.feed({ type: 'pause', isPaused: false });
+    this.#inputs.feed({ type: 'pause', isPaused: true });
+    until.then(resume, resume);
   }
 
   /**
    * The core gathers requests in bulk until another input comes. A store that is idle begins them at once. A busy one waits for the
    * end of the task, since a source that is asynchronous gives one entry in each microtask.
    */
-  #endBulkSoon(): void {
+  #endBulkSoon(isIdle: boolean): void {
     if (this.#isBulkEnding) return;
     this.#isBulkEnding = true;
-    const isIdle = this.requests.load.underWay <= 1;
     void (isIdle ? Promise.resolve() : nextTask()).then(() => {
       this.#isBulkEnding = false;
       this.#inputs.feed({ type: 'wake' });
@@ -381,8 +375,6 @@ export class Driver {
   hidden(hidden: boolean): void {
     if (hidden) this.startNow();
     this.quota.hidden(hidden);
-    // A hidden page may be frozen or closed without another event.
-    if (hidden) this.#flush();
     this.#inputs.feed({ type: 'hidden', hidden });
   }
 
@@ -402,7 +394,6 @@ export class Driver {
   /** [faults] Ends as if the tab had died, without a goodbye. `close` does the rest. */
   die(): void {
     this.#inputs.close();
-    this.deadlines.clear('batch');
     this.#transport.stop(true);
   }
 
@@ -495,18 +486,18 @@ export class Driver {
     if (input.type === 'opened') this.#unseenOpenings -= 1;
     const ready = this.#node.step(now, input);
     this.#overload.stepped(now, input, ready);
-    this.#perform(input, ready);
+    this.#perform(ready);
     if (input.type === 'written' || input.type === 'write-failed') {
       // The messages that waited for this write leave if it is complete, and are dropped if it has failed.
-      const acks = this.#waitingSends.release(input.id, input.type === 'written');
-      this.#release(this.#batcher.ended(now, input.id, acks));
+      for (const ack of this.#waitingSends.release(input.id, input.type === 'written')) this.#send(ack);
     }
     return ready.wakeAt;
   }
 
-  #perform(input: Input, ready: Ready): void {
-    const { writes, reads } = ready;
-    this.#release(this.#batcher.take(input, { writes, reads, sends: this.#waitingSends.take(ready) }));
+  #perform(ready: Ready): void {
+    // Messages leave before this node's write begins: another owner needs a round trip besides its commit, so it starts first.
+    for (const send of this.#waitingSends.take(ready)) this.#send(send);
+    if (ready.writes) this.#write(ready.writes);
     for (const read of ready.reads) this.#disk.read(read);
     if (ready.dial !== undefined) this.#transport.dial(ready.dial, ready.links);
     // A reply makes the request unknown, so its name comes first.
@@ -520,22 +511,15 @@ export class Driver {
     }
   }
 
-  #release({ writes, sends }: Released): void {
-    // Messages leave before this node's write begins: another owner needs a round trip besides its commit, so it starts first.
-    for (const send of sends) this.#send(send);
-    if (this.#unseenOpenings > 0) this.#failWrites([...writes, ...this.#batcher.takeWrites()]);
-    else for (const batch of writes) this.#disk.write(batch);
+  #write(batch: WriteBatch): void {
+    // The next database must not get a write for the lost one: its entries are read already, so the core would not know of it ([STO-2]).
+    if (this.#unseenOpenings > 0) this.#inputs.completed(batch.id, false, true);
+    else this.#disk.write(batch);
   }
 
-  /** Runs after each turn as well as at its deadline, since the timers of a hidden page may be a second late. */
-  readonly #releaseDue = (): void => {
-    this.#release(this.#batcher.due(this.deadlines.now()));
-    this.deadlines.set('batch', this.#batcher.dueAt, this.#releaseDue);
-  };
-
-  /** A node that has died or halted neither sends nor writes. */
+  /** The node may not run again. */
   #flush(): void {
-    if (!this.#inputs.isClosed) this.#release(this.#batcher.flush());
+    if (this.#awaitsRound()) this.#inputs.stepNow({ type: 'ending' });
   }
 
   #send(send: Send): void {
@@ -563,13 +547,13 @@ export class Driver {
   }
 
   #reply(id: number, reply: ClientReply): void {
-    const asked = this.requests.settle(id, reply);
-    if (asked?.kind !== 'get' && asked?.kind !== 'put') return;
-    const { kind, since, begunAt = since } = asked;
+    const since = this.requests.settle(id, reply);
+    if (since === undefined || (reply.kind !== 'get' && reply.kind !== 'put')) return;
     const ms = this.deadlines.now() - since;
     this.#load.replied();
-    this.latencies[kind].record(ms);
-    this.#overload.answered(ms, begunAt - since);
+    this.latencies[reply.kind].record(ms);
+    // By Little's law, the share of a request's time in the window is the share of the requests that wait there.
+    this.#overload.answered(ms, (ms * this.requests.window.waiting) / (this.requests.size + 1));
   }
 
   /** A node that broke an invariant may be half changed. Its data is safe: the next opening starts from storage. */

@@ -45,7 +45,7 @@ test('[REQ-1] a node is woken in time after a pause without inputs', async () =>
   expect(steps).toEqual(['wake']);
 });
 
-test('[PAGE-1] a request in bulk is followed only if the same turn takes another one next', async () => {
+test('[ROUND-1] a get or put is followed only if the same turn takes another one next', async () => {
   const followed: boolean[] = [];
   const step = (input: Input): number => {
     if (input.type === 'request') followed.push(input.isFollowed === true);
@@ -57,8 +57,8 @@ test('[PAGE-1] a request in bulk is followed only if the same turn takes another
     failed: () => undefined,
   });
   turns.begin();
-  const request = { kind: 'unwatch', watch: 0 } as const;
-  for (let id = 0; id < 1004; id++) turns.feed({ type: 'request', id, request, isBulk: id !== 2 });
+  const get = { kind: 'get', key: 'k', r: 0, session: { seen: [], live: [] } } as const;
+  for (let id = 0; id < 1004; id++) turns.feed({ type: 'request', id, request: id === 2 ? { kind: 'leave' } : get });
   await vi.advanceTimersByTimeAsync(10);
   expect([...followed.keys()].filter((id) => !followed[id])).toEqual([1, 2, 999, 1003]);
 });

@@ -4,6 +4,7 @@
  * The invariants: the end of a write comes before any other input, as `core/ready.ts` demands. A turn has a bounded number of
  * steps, so that it cannot block the page. No step runs after `close`, or while the node is paused.
  */
+import type { GetRequest, PutRequest } from '../core/client-requests.ts';
 import type { Input } from '../core/ready.ts';
 import type { Deadlines } from './deadlines.ts';
 
@@ -21,14 +22,19 @@ interface Handlers {
   failed(error: unknown): void;
 }
 
-const isBulk = (input: Input | undefined): input is Input & { type: 'request'; isBulk: true } =>
-  input?.type === 'request' && input.isBulk === true;
+const callOf = (input: Input | undefined): GetRequest | PutRequest | undefined =>
+  input?.type === 'request' && (input.request.kind === 'get' || input.request.kind === 'put')
+    ? input.request
+    : undefined;
 
 export class InputQueue {
   readonly #deadlines: Deadlines;
   readonly #handlers: Handlers;
   readonly #completions: Input[] = [];
   readonly #inputs: Input[] = [];
+  /** The keys of the gets whose effects come with a later step. */
+  readonly #readKeys = new Set<string>();
+  #aborts: { readonly type: 'abort'; readonly ids: number[] } = { type: 'abort', ids: [] };
   #state: 'new' | 'idle' | 'due' | 'running' | 'closed' = 'new';
   #isPaused = false;
   /** By how many ms the wall clock was ahead of the node's clock when that was last noticed. */
@@ -54,9 +60,13 @@ export class InputQueue {
     this.#schedule();
   }
 
-  /** The effects of these requests come with the Ready of the last, so that they share a write. */
-  feedTogether(requests: readonly (Input & { type: 'request' })[]): void {
-    for (const input of requests) this.feed(input === requests.at(-1) ? input : { ...input, isFollowed: true });
+  /** The requests of one signal share an input. Otherwise dropping one would make room for the next, which would then begin. */
+  abort(id: number): void {
+    if (this.#inputs.at(-1) !== this.#aborts) {
+      this.#aborts = { type: 'abort', ids: [] };
+      this.feed(this.#aborts);
+    }
+    this.#aborts.ids.push(id);
   }
 
   /** A write has ended. `isClosed`: it failed because the database is closed. */
@@ -117,6 +127,14 @@ export class InputQueue {
     this.#completions.unshift({ type: 'wake', wall: Date.now() });
   }
 
+  /** Gets and puts that came together share a round ([ROUND-1]). A get leaves before a put of its key, which the node may commit at once. */
+  #sharesStep(input: Input | undefined, next: Input | undefined): boolean {
+    const [call, nextCall] = [callOf(input), callOf(next)];
+    if (call === undefined || nextCall === undefined) return false;
+    if (call.kind === 'get') this.#readKeys.add(call.key);
+    return nextCall.kind === 'get' || !this.#readKeys.has(nextCall.key);
+  }
+
   /** Runs the turn that is due. */
   run(): void {
     if (this.#state !== 'due') return;
@@ -127,8 +145,10 @@ export class InputQueue {
       for (let steps = 0, isJoined = false; (steps < turnSteps || isJoined) && this.#isBusy; steps++) {
         const input = this.#completions.shift() ?? this.#inputs.shift();
         isJoined = input?.type === 'request' && input.isFollowed === true;
-        const isFollowed = !isJoined && isBulk(input) && isBulk(this.#inputs[0]) && steps + 1 < turnSteps;
-        if (input !== undefined) wakeAt = this.#handlers.step(isFollowed ? { ...input, isFollowed } : input);
+        const isShared = !isJoined && steps + 1 < turnSteps && this.#sharesStep(input, this.#inputs[0]);
+        if (!isJoined && !isShared && this.#readKeys.size > 0) this.#readKeys.clear();
+        if (input?.type === 'request' && isShared) wakeAt = this.#handlers.step({ ...input, isFollowed: true });
+        else if (input !== undefined) wakeAt = this.#handlers.step(input);
         if (this.isClosed) return;
       }
       this.#handlers.turnEnded();

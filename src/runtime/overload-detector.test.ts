@@ -34,7 +34,8 @@ function watched() {
     id += 1;
     const store = { type: 'store', id, key: 'k', ...nothing, hintFor: [], reason: 'put', strict: true } as const;
     pace.answered(request, waited);
-    const sends = Object.keys(peers).map((to) => ({ to, message: { ...store, ...(mayWait && { mayWait }) } }));
+    const message = mayWait ? ({ type: 'round', puts: { id, states: [], strict: true }, mayWait } as const) : store;
+    const sends = Object.keys(peers).map((to) => ({ to, message }));
     pace.stepped(
       now,
       { type: 'request', id, request: silent, mayWait: mayWait === true },
@@ -90,9 +91,9 @@ test.each<[what: string, takes: Omit<Takes, 'request'>]>([
   expect(half(200, { request: 500, ...takes }).join()).toContain(what);
 });
 
-test('[BATCH-3] the alarm blames neither disk nor peers for the time in which a batch waits', () => {
+test('[ROUND-6] the alarm blames no peer for the time in which a round may wait', () => {
   const { half } = watched();
-  const takes = { request: 900, waited: 700, mayWait: true, disk: 110, peers: { ant: 190, bee: 200 } } as const;
+  const takes = { request: 900, waited: 700, mayWait: true, peers: { ant: 190, bee: 200 } } as const;
   half(200, takes);
   expect(half(200, takes).join()).toContain('sends so many requests at once');
 });

@@ -4,9 +4,10 @@
  * alarm is raised when two half minutes in a row were slow, and ends with the first that is not.
  */
 import { isSlowDisk } from '../api/slow-disk.ts';
-import { isPatientRequest, mayWait, NODE_WAIT_MS, ROUND_TRIP_WAIT_MS } from '../core/batching/batcher.ts';
+import { ROUND_TRIP_WAIT_MS } from '../core/batching/pace.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { MessageType } from '../core/message.ts';
+import { idsOf } from '../core/message-contents.ts';
 import type { Input, Ready } from '../core/ready.ts';
 import type { DriverAlarms } from './alarms.ts';
 import type { Deadlines } from './deadlines.ts';
@@ -20,7 +21,7 @@ const leastRequests = 100;
 const busyMs = 50;
 
 /** The messages whose answers show how fast a peer is. */
-const timedTypes: ReadonlySet<MessageType> = new Set(['store', 'fetch', 'store-page', 'fetch-page']);
+const timedTypes: ReadonlySet<MessageType> = new Set(['store', 'fetch', 'round']);
 
 interface Took {
   count: number;
@@ -38,7 +39,7 @@ export class OverloadDetector {
   #slowMs = 0;
   #waitedMs = 0;
   #wakeAt = Number.POSITIVE_INFINITY;
-  /** When each write, read or call under way began. The time for which batching may hold it back does not count ([BATCH-3]). */
+  /** When each write, read or call under way began. The time for which it may wait for a round does not count ([ROUND-6]). */
   readonly #began = new Map<string, number>();
   /** How long each part took to answer, and by how much the processor was late. */
   readonly #took = new Map<'processor' | 'writes' | 'reads' | NodeId, Took>();
@@ -65,13 +66,13 @@ export class OverloadDetector {
     if (input.type === 'wake') this.#add('processor', Math.max(0, now - this.#wakeAt));
     if (input.type === 'written') this.#ended(`write ${input.id}`, 'writes', now);
     if (input.type === 'read') this.#ended(`read ${input.id}`, 'reads', now);
-    if (input.type === 'message' && 'id' in input.message)
-      this.#ended(`${input.from} ${input.message.id}`, input.from, now);
-    if (writes) this.#began.set(`write ${writes.id}`, mayWait(input) ? now + NODE_WAIT_MS : now);
+    if (input.type === 'message')
+      for (const id of idsOf(input.message)) this.#ended(`${input.from} ${id}`, input.from, now);
+    if (writes) this.#began.set(`write ${writes.id}`, now);
     for (const { id } of reads) this.#began.set(`read ${id}`, now);
     for (const { to, message } of sends) {
-      if (!('id' in message) || !timedTypes.has(message.type)) continue;
-      this.#began.set(`${to} ${message.id}`, isPatientRequest(message) ? now + ROUND_TRIP_WAIT_MS : now);
+      const began = 'mayWait' in message ? now + ROUND_TRIP_WAIT_MS : now;
+      if (timedTypes.has(message.type)) for (const id of idsOf(message)) this.#began.set(`${to} ${id}`, began);
     }
     this.#wakeAt = wakeAt;
   }

@@ -8,6 +8,7 @@ import { covers } from '../core/dynamo/version/seen.ts';
 import { type KeyState, nothing as noState } from '../core/dynamo/version/state.ts';
 import { type Dot, dotName, type NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
+import type { RoundMessage } from '../core/messages/round-message.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Input, Ready } from '../core/ready.ts';
 import type { WriteBatch } from '../core/storage.ts';
@@ -15,6 +16,7 @@ import type { WriteBatch } from '../core/storage.ts';
 type Stepping = Pick<RingNode, 'step'>;
 type KeyedState = KeyState & { readonly key: string };
 type Told = Pick<TraceEvent, 'at' | 'kind' | 'name'> & Partial<TraceEvent>;
+type Passing = Told & { readonly from: NodeId; readonly to: NodeId };
 
 export type TraceReader = (event: TraceEvent) => void;
 
@@ -65,7 +67,7 @@ export class Traces {
   onStep: ((input: Input, ready: Ready) => void) | undefined;
   readonly stepReaders = new Set<StepReader>();
   readonly #readers = new Set<TraceReader>();
-  /** The subjects of questions, by the asking node, and its number of the question. A page of gets or puts has several. */
+  /** The subjects of questions, by the asking node, and its number of the question. The gets or puts of a round have several. */
   readonly #calls = new Map<string, readonly Call[]>();
   readonly #requests = new Map<number, Asked>();
   readonly #writes = new Map<number, { readonly batch: WriteBatch; readonly request: number | undefined }>();
@@ -156,11 +158,8 @@ export class Traces {
     for (const { id, reply } of ready.replies) this.#answered(at, id, reply);
   }
 
-  /** A put that waits for admission begins when it is saved ([PUT-18]). */
-  #asked(at: number, { id: given, request: asking }: Extract<Input, { type: 'request' }>): void {
-    const [id, request] = asking.kind === 'save' ? [asking.client, asking.put] : [given, asking];
-    if (this.#requests.has(id) || (request.kind !== 'get' && request.kind !== 'put' && request.kind !== 'inspect'))
-      return;
+  #asked(at: number, { id, request }: Extract<Input, { type: 'request' }>): void {
+    if (request.kind !== 'get' && request.kind !== 'put' && request.kind !== 'inspect') return;
     const deletes = request.kind === 'put' && request.deleted;
     const asked: Asked = { name: request.kind, key: request.key, ...(deletes && { deletes }) };
     this.#requests.set(id, asked);
@@ -187,23 +186,42 @@ export class Traces {
     }
   }
 
-  #passed(passing: Told & { readonly from: NodeId; readonly to: NodeId }, message: Message): void {
+  #passed(passing: Passing, message: Message): void {
     if (message.type === 'page') {
       for (const state of message.states) this.#emit({ ...passing, ...this.#carried(passing, state), reason: 'sync' });
       return;
     }
-    const id = 'id' in message ? message.id : undefined;
-    const questions = questionsIn(message);
-    const isAnswer = questions.length === 0;
-    const name = `${isAnswer ? passing.to : passing.from} ${id}`;
-    const known = id === undefined ? undefined : this.#calls.get(name);
-    const calls = known ?? (isAnswer ? [unknownCall] : questions.map((each) => this.#callOf(passing.from, each)));
-    if (id !== undefined && !isAnswer) this.#calls.set(name, calls);
-    if (this.#calls.size > callsMax) this.#forgetOldCalls();
-    for (const [at, call] of calls.entries()) {
-      const part = isAnswer ? answerAbout(message, call.about.key) : questions[at];
-      if (part) this.#tell(passing, part, call);
+    if (message.type === 'round') return this.#passedRound(passing, message);
+    if ('key' in message && message.type !== 'loaded') return this.#questions(passing, [message]);
+    const known = 'id' in message ? this.#calls.get(`${passing.to} ${message.id}`) : undefined;
+    this.#tell(passing, message, known?.[0] ?? unknownCall);
+  }
+
+  /** Observers hear of each get or put of a round as if it had a message of its own. */
+  #passedRound(passing: Passing, { puts, gets, acks, answers }: RoundMessage): void {
+    const callsOf = (id: number) => this.#calls.get(`${passing.to} ${id}${passing.from}`) ?? [];
+    for (const call of acks ? callsOf(acks.id).slice(0, acks.count) : [])
+      this.#tell(passing, { type: 'stored', id: acks?.id ?? 0, strict: true }, call);
+    for (const [at, state] of answers?.states.entries() ?? []) {
+      const call = answers && callsOf(answers.id)[answers.first + at];
+      if (call && state) this.#tell(passing, { type: 'fetched', id: answers.id, ...state, settled: true }, call);
     }
+    const about = { type: 'store', hintFor: [], reason: 'put', strict: true } as const;
+    const stores = puts?.states.map((state) => ({ ...about, id: puts.id, ...state }));
+    const fetches = gets?.keys.map(([key]) => ({ type: 'fetch', id: gets.id, key }) as const);
+    // Each owner has its own share under the round's id.
+    for (const questions of [stores, fetches]) if (questions) this.#questions(passing, questions, passing.to);
+  }
+
+  /** Tells of the questions, which share an id, and remembers their subjects for the answers. */
+  #questions(passing: Passing, questions: readonly Question[], owner = ''): void {
+    const [first] = questions;
+    const name = first && 'id' in first ? `${passing.from} ${first.id}${owner}` : undefined;
+    const known = name === undefined ? undefined : this.#calls.get(name);
+    const calls = known ?? questions.map((each) => this.#callOf(passing.from, each));
+    if (name !== undefined) this.#calls.set(name, calls);
+    if (this.#calls.size > callsMax) this.#forgetOldCalls();
+    for (const [at, question] of questions.entries()) this.#tell(passing, question, calls[at] ?? unknownCall);
   }
 
   #tell(passing: Told, message: Message, call: Call): void {
@@ -256,21 +274,6 @@ function outcomeOf(reply: ClientReply): Partial<TraceEvent> {
   const { outcome } = reply;
   if (!outcome.ok) return { error: outcome.error };
   return { receipt: { acks: [...outcome.acks], hinted: [...outcome.hinted], quorum: outcome.quorum } };
-}
-
-/** Observers hear of each get or put of a page as if it had a message of its own. */
-function questionsIn(message: Message): readonly Question[] {
-  if (message.type === 'fetch-page') return message.keys.map((key) => ({ type: 'fetch', id: message.id, key }));
-  if (message.type !== 'store-page') return 'key' in message && message.type !== 'loaded' ? [message] : [];
-  const { id, states, strict } = message;
-  return states.map((state) => ({ type: 'store', id, ...state, hintFor: [], reason: 'put', strict }));
-}
-
-/** The part of an answer that is about the key. Undefined if a page has left the key out. */
-function answerAbout(message: Message, key: string | undefined): Message | undefined {
-  if (message.type !== 'fetched-page') return message;
-  const state = message.states.find((each) => each.key === key);
-  return state && { type: 'fetched', id: message.id, seen: state.seen, live: state.live, settled: true };
 }
 
 function treePartOf(message: Message): TreePart | undefined {

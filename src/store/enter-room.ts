@@ -94,7 +94,7 @@ function resume(parts: StoreParts, node: RingNode, wish: KeepWish): void {
   startNode(parts, node);
   if (parts.driver.closed.aborted) return;
   parts.introduction = introductionIfAlone(parts);
-  if (parts.introduction) parts.driver.requests.pauseUntil(parts.introduction);
+  if (parts.introduction) parts.driver.pauseRequests(parts.introduction);
   startCare(parts, wish);
 }
 

@@ -412,7 +412,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 }
 
-/** The requests of a batch job share pages ([PAGE-1]), and prefer a right answer to a quick one ([REQ-6]). */
+/** The requests of a batch job share rounds ([ROUND-1]), and prefer a right answer to a quick one ([REQ-6]). */
 const ofBatchJob = { isBulk: true, isPatient: true } as const;
 
 /** The store takes a codec with each call, so its own type of values does not matter. */

@@ -22,6 +22,7 @@ export const encode = (message: Message): Uint8Array => pack(message satisfies W
 const needsNoCheck = (message: Message): boolean =>
   message.type === 'stored' ||
   message.type === 'fetch' ||
+  message.type === 'round' ||
   message.type === 'prefix-fetched' ||
   message.type === 'unsynced' ||
   (message.type === 'store' && message.reason === 'put');

@@ -184,7 +184,6 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
         hintFor: names,
         reason: fc.constantFrom('put', 'repair', 'hint', 'sync'),
         strict: fc.boolean(),
-        mayWait: fc.constant(true as const),
       },
       { requiredKeys: ['type', 'id', 'key', 'hintFor', 'reason', 'strict'] },
     ),
@@ -207,7 +206,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   lacking: fc.record({ type: type('lacking'), id: counter, dots }),
   stored: fc.record({ type: type('stored'), id: counter, strict: fc.boolean() }),
   refused: fc.record(
-    { type: type('refused'), id: counter, why: fc.constantFrom('siblings', 'seen', 'page') },
+    { type: type('refused'), id: counter, why: fc.constantFrom('siblings', 'seen') },
     { requiredKeys: ['type', 'id'] },
   ),
   fetch: fc.record(
@@ -218,7 +217,6 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       brief: fc.constant(true as const),
       knows: hash,
       writers: fc.array(actor, { maxLength: 3 }),
-      mayWait: fc.constant(true as const),
     },
     { requiredKeys: ['type', 'id', 'key'] },
   ),
@@ -248,26 +246,32 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       { requiredKeys: ['type', 'id'] },
     ),
   ),
-  'store-page': fc.record({
-    type: type('store-page'),
-    id: counter,
-    states: fc.array(both(state, fc.record({ key: keyArbitrary })), { maxLength: 3 }),
-    strict: fc.boolean(),
-  }),
-  'fetch-page': fc.record(
+  round: fc.record(
     {
-      type: type('fetch-page'),
-      id: counter,
-      keys: fc.array(keyArbitrary, { maxLength: 3 }),
-      writers: fc.array(fc.array(actor, { maxLength: 2 }), { maxLength: 3 }),
+      type: type('round'),
+      puts: fc.record({
+        id: counter,
+        states: fc.array(both(state, fc.record({ key: keyArbitrary })), { maxLength: 3 }),
+        strict: fc.boolean(),
+      }),
+      gets: fc.record(
+        {
+          id: counter,
+          keys: fc.array(fc.tuple(keyArbitrary, fc.boolean()), { minLength: 1, maxLength: 3 }),
+          writers: fc.array(fc.array(actor, { maxLength: 2 }), { maxLength: 3 }),
+        },
+        { requiredKeys: ['id', 'keys'] },
+      ),
+      mayWait: fc.constant(true as const),
+      acks: fc.record({ id: counter, count: fc.nat(4) }),
+      answers: fc.record({
+        id: counter,
+        first: fc.nat(3),
+        states: fc.array(fc.oneof(told, fc.constant(false as const)), { maxLength: 3 }),
+      }),
     },
-    { requiredKeys: ['type', 'id', 'keys'] },
+    { requiredKeys: ['type'] },
   ),
-  'fetched-page': fc.record({
-    type: type('fetched-page'),
-    id: counter,
-    states: fc.array(both(told, fc.record({ key: keyArbitrary })), { maxLength: 3 }),
-  }),
   watch: fc.record(
     {
       type: type('watch'),

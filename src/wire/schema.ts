@@ -76,6 +76,13 @@ const pagedStates = listOf(
   limits.pageKeys,
 );
 
+const placeInRound = v.pipe(counter, v.maxValue(limits.pageKeys));
+
+const toldState = v.pipe(
+  v.object({ seen, live: told }),
+  v.check((state) => isSound(state)),
+);
+
 const direct = {
   store: v.pipe(
     message('store', {
@@ -91,7 +98,6 @@ const direct = {
       also: v.exactOptional(nodeIds),
       standIns: v.exactOptional(listOf(v.object({ for: nodeId, by: nodeId }), limits.partitionsMax)),
       all: v.exactOptional(digest),
-      mayWait: v.exactOptional(v.literal(true)),
     }),
     v.check((told) => isSound(told)),
   ),
@@ -110,14 +116,13 @@ const direct = {
   ),
   lacking: message('lacking', { id, dots }),
   stored: message('stored', { id, strict: v.boolean() }),
-  refused: message('refused', { id, why: v.exactOptional(v.picklist(['siblings', 'seen', 'page'])) }),
+  refused: message('refused', { id, why: v.exactOptional(v.picklist(['siblings', 'seen'])) }),
   fetch: message('fetch', {
     id,
     key,
     brief: v.exactOptional(v.literal(true)),
     knows: v.exactOptional(digest),
     writers: v.exactOptional(listOf(actor, listMax)),
-    mayWait: v.exactOptional(v.literal(true)),
   }),
   fetched: v.pipe(
     message('fetched', {
@@ -143,13 +148,21 @@ const direct = {
     }),
     v.check((told) => isSound(told) && (told.others === undefined || isSound(told.others))),
   ),
-  'store-page': message('store-page', { id, states: pagedStates, strict: v.boolean() }),
-  'fetch-page': message('fetch-page', {
-    id,
-    keys: listOf(key, limits.pageKeys),
-    writers: v.exactOptional(listOf(listOf(actor, limits.writersMax), limits.pageKeys)),
+  round: message('round', {
+    puts: v.exactOptional(v.object({ id, states: pagedStates, strict: v.boolean() })),
+    gets: v.exactOptional(
+      v.object({
+        id,
+        keys: v.pipe(listOf(v.strictTuple([key, v.boolean()]), limits.pageKeys), v.minLength(1)),
+        writers: v.exactOptional(listOf(listOf(actor, limits.writersMax), limits.pageKeys)),
+      }),
+    ),
+    mayWait: v.exactOptional(v.literal(true)),
+    acks: v.exactOptional(v.object({ id, count: placeInRound })),
+    answers: v.exactOptional(
+      v.object({ id, first: placeInRound, states: listOf(v.union([toldState, v.literal(false)]), limits.pageKeys) }),
+    ),
   }),
-  'fetched-page': message('fetched-page', { id, states: keyedStates }),
   watch: message('watch', {
     key,
     told: v.exactOptional(v.strictObject({ of: digest, settled: v.boolean() })),

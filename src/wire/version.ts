@@ -5,4 +5,4 @@
 export const protocol = 14;
 
 /** A hash of this protocol's schemas, which `tests/repository/formats.test.ts` holds against the code. */
-export const protocolHash = '2065e8be0050ab35';
+export const protocolHash = 'c2387909ddbf1dc4';

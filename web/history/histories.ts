@@ -36,7 +36,8 @@ function statesIn(message: Message): readonly KeyedState[] {
     case 'offer':
     case 'changed':
       return [message];
-    case 'store-page':
+    case 'round':
+      return message.puts?.states ?? [];
     case 'page':
     case 'prefix-changed':
     case 'prefix-fetched':
@@ -129,10 +130,9 @@ export class Histories {
   #before(input: Input): void {
     if (input.type === 'message') this.#received(input.from, input.message);
     if (input.type !== 'request') return;
-    const [id, request] =
-      input.request.kind === 'save' ? [input.request.client, input.request.put] : [input.id, input.request];
+    const { id, request } = input;
     if (request.kind !== 'get' && request.kind !== 'put' && request.kind !== 'inspect') return;
-    this.#requests.set(id, { ...this.#requests.get(id), request });
+    this.#requests.set(id, { request });
     if (request.kind !== 'put') return;
     this.#record(request.key, (history) => {
       if (request.isRestore && request.deleted) history.copiedDeletion(request.context.seen);
@@ -142,7 +142,7 @@ export class Histories {
   #received(from: NodeId, message: Message): void {
     if (message.type === 'relay')
       return message.from === undefined ? undefined : this.#received(message.from, message.message);
-    const isPut = message.type === 'store-page' || (message.type === 'store' && message.reason === 'put');
+    const isPut = message.type === 'round' || (message.type === 'store' && message.reason === 'put');
     for (const told of statesIn(message))
       this.#record(told.key, (history, key) => {
         // A shortened clock that this tab cannot complete would look like a smaller context.

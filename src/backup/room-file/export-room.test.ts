@@ -237,7 +237,7 @@ describe('a room’s file', () => {
 test('[FILE-1] an import and an export know the errors of a store from another copy of the package', async () => {
   vi.resetModules();
   const { ClosedError } = await import('../../api/errors.ts');
-  const { NoRoomError } = await import('../../runtime/admission.ts');
+  const { NoRoomError } = await import('../../runtime/pending-requests.ts');
   const file = await fileOf(new Room().write('note', 'tea'));
   const busy = new Room();
   const putCopy = vi.fn(busy.putCopy).mockRejectedValueOnce(new NoRoomError('too much waits'));

@@ -5,7 +5,9 @@
  * The invariant: a row stays in the log until its segment has it, and no longer than the later rows of its key. Applying the log to newer
  * segments gives the same rows, so a tab may end after any step. The next compaction does not write those segments again.
  */
+import { sleep } from '../../async/sleep.ts';
 import { placeIn } from '../../core/basics/sorted.ts';
+import { COMMIT_MS, turnsToYield } from '../../core/batching/pace.ts';
 import { gone, type Log, type LogRecord, merge } from './log.ts';
 import { deleteRecords, divide, recordBytes, weightOf } from './records.ts';
 import { deletes, hasEntry, type Row } from './rows.ts';
@@ -28,7 +30,7 @@ const budgets = {
 /**
  * Paces all work on the log. `step` does the first of the items that it gets, and resolves with their number. A step gets the usual budget
  * for each full record that commits have appended during the step before. So small commits wait for short steps, however many they are,
- * and large ones cannot outrun the work.
+ * and large ones cannot outrun the work. While commits come, the work yields to them after each step ([OVR-6]).
  */
 async function inSteps<T>(
   log: Log,
@@ -37,10 +39,14 @@ async function inSteps<T>(
   step: (left: readonly T[], budget: Budget) => Promise<number>,
 ): Promise<void> {
   const { usual, tight } = budgets;
-  for (let done = 0, times = 1; done < items.length;) {
+  for (let done = 0, times = 1, pauseMs = 0; done < items.length;) {
     const before = log.appendedWeight;
+    if (pauseMs > 0) await sleep(pauseMs);
+    const since = performance.now();
     const budget = isTight ? tight : { records: times * usual.records, rows: times * usual.rows };
     done += await step(items.slice(done), budget);
+    const ms = performance.now() - since;
+    pauseMs = log.appendedWeight > before ? Math.min(COMMIT_MS, ms * turnsToYield(ms)) : 0;
     times = Math.max(1, Math.round((log.appendedWeight - before) / recordBytes));
   }
 }

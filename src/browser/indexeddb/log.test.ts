@@ -3,6 +3,7 @@ import 'fake-indexeddb/auto';
 import { deleteDB, openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Stored } from '../../api/ports.ts';
+import { sleep } from '../../async/sleep.ts';
 import type { Dot } from '../../core/ids.ts';
 import type { Entry, Write } from '../../core/storage.ts';
 import type { NodeData } from '../../runtime/host.ts';
@@ -16,7 +17,7 @@ import { unsyncedIn } from './unsynced.ts';
 import * as writing from './writing.ts';
 
 // These tests hold the clock, and their disk frees space at once.
-vi.mock('../../async/sleep.ts', () => ({ sleep: async () => undefined }));
+vi.mock('../../async/sleep.ts', () => ({ sleep: vi.fn(async () => undefined) }));
 
 vi.mock('./compactor.ts', { spy: true });
 vi.setConfig({ testTimeout: 120_000 });
@@ -406,6 +407,24 @@ test('[STO-41] under many small commits, no step of a compaction grows with the 
   );
   expect(gone.at(-1)).toBe(600);
   expect(Math.max(...gone.map((sum, at) => sum - (gone[at - 1] ?? 0)))).toBeLessThanOrEqual(128);
+});
+
+test('[OVR-6] a compaction yields after its steps while commits come, and not otherwise', async () => {
+  let ms = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (ms += 20));
+  const keys = keysOf('a/', 3000);
+  const rewrite = () => write(keys.map((key) => writeOf(key, 400)));
+  await rewrite();
+  vi.mocked(sleep).mockClear();
+  await rest();
+  expect(sleep).not.toHaveBeenCalled();
+  await rewrite();
+  let isOver = false;
+  void rest().then(() => {
+    isOver = true;
+  });
+  for (let at = 0; !isOver && at < 10_000; at++) await write([writeOf('b', 1)]);
+  expect(sleep).toHaveBeenCalled();
 });
 
 test('[STO-41] large commits without a pause do not outrun the compaction', async () => {

@@ -20,7 +20,7 @@ function openLoop(load: ClientLoad, { everyMs = 10, replyMs = 35, from = 0, coun
   });
 }
 
-test('[BATCH-1] requests that keep overlapping may wait, after the first few', () => {
+test('[ROUND-4] requests that keep overlapping may wait, after the first few', () => {
   const waits = openLoop(new ClientLoad(), {});
   expect(waits.slice(0, 6)).not.toContain(true);
   expect(waits.slice(10)).not.toContain(false);
@@ -29,11 +29,11 @@ test('[BATCH-1] requests that keep overlapping may wait, after the first few', (
 test.each([
   ['are answered before the next one comes', { everyMs: 5, replyMs: 3 }],
   ['overlap only because the network is slow', { everyMs: 100, replyMs: 900 }],
-])('[BATCH-1] requests that %s do not wait', (_, shape) => {
+])('[ROUND-4] requests that %s do not wait', (_, shape) => {
   expect(openLoop(new ClientLoad(), shape)).not.toContain(true);
 });
 
-test.each([1, 2, 32, 500])('[BATCH-1] %i clients that each await their reply never wait', (clients) => {
+test.each([1, 2, 32, 500])('[ROUND-4] %i clients that each await their reply never wait', (clients) => {
   const load = new ClientLoad();
   const waits = Array.from({ length: clients }, (_, at) => load.asked(at * 3, at));
   for (let now = 2000; now < 20_000; now += 100) {
@@ -47,7 +47,7 @@ test.each([1, 2, 32, 500])('[BATCH-1] %i clients that each await their reply nev
   expect(waits).not.toContain(true);
 });
 
-test('[BATCH-1] a window that is refilled in large bursts does not wait', () => {
+test('[ROUND-4] a window that is refilled in large bursts does not wait', () => {
   const load = new ClientLoad();
   const waits: boolean[] = [];
   for (let now = 0; now < 2000; now += 20) {
@@ -57,7 +57,7 @@ test('[BATCH-1] a window that is refilled in large bursts does not wait', () => 
   expect(waits).not.toContain(true);
 });
 
-test('[BATCH-1] a node stays busy while its page stalls', () => {
+test('[ROUND-4] a node stays busy while its page stalls', () => {
   const load = new ClientLoad();
   openLoop(load, {});
   for (let now = 2000; now < 20_000; now += 1000) {
@@ -66,7 +66,7 @@ test('[BATCH-1] a node stays busy while its page stalls', () => {
   }
 });
 
-test('[BATCH-1] after a load, a single request does not wait, and soon no request does', () => {
+test('[ROUND-4] after a load, a single request does not wait, and soon no request does', () => {
   const load = new ClientLoad();
   openLoop(load, {});
   expect(load.asked(1000, 0)).toBe(false);

@@ -1,6 +1,6 @@
 /**
- * Batching (batcher.ts) saves CPU time under load, but would only add latency on an idle node. This file decides whether a node's clients keep
- * it so busy that their requests may be delayed for a batch ([BATCH-1]). The browser's driver and the simulator's use it.
+ * A pause between rounds (rounds.ts) saves CPU time under load, but would only add latency on an idle node. This file decides whether a node's clients keep
+ * it so busy that their requests may wait for the next round ([ROUND-4]). The browser's driver and the simulator's use it.
  *
  * Waiting pays only if further requests come meanwhile. A high rate does not show that: a client that awaits each reply makes a thousand
  * requests a second, and would make ten if each waited. So a request counts only if it overlaps another one, and is not a *follow-up*, a

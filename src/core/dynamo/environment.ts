@@ -58,7 +58,7 @@ export class DynamoEnvironment<Sources extends DynamoSources = DynamoSources> im
     this.limits = limits;
     this.self = options.self;
     this.zone = options.zone || options.self;
-    this.out = new Outbox(options.self);
+    this.out = new Outbox(options.self, (id, reply) => this.events.emit('replied', id, reply));
     this.random = new Random(options.seed);
     this.calls = new Calls(this.random, this.timers);
     this.disk = new Disk(this.out, this.calls);

@@ -64,18 +64,20 @@ export class DynamoNode {
     on.inputs.dispatch(input);
     if (input.type === 'request' && input.isFollowed) return { ...noEffects, wakeAt: timers.next };
     for (let timer = timers.due(now); timer; timer = timers.due(now)) on.timers.dispatch(timer);
-    // Messages of the node to itself.
-    for (let said = out.next(); said; said = out.next()) on.messages.dispatch(said, env.self);
+    do {
+      for (let said = out.next(); said; said = out.next()) on.messages.dispatch(said, env.self);
+      events.emit('drained');
+    } while (out.hasMessageToSelf);
     events.emit('stepped');
     if (isLast) events.emit('closing');
     const taken = out.take(timers.next);
-    return { ...taken, sends: env.pacing.dispatch(taken.sends, input).map((send) => this.#routed(send)) };
+    return { ...taken, sends: env.pacing.dispatch(taken.sends).map((send) => this.#routed(send)) };
   }
 
   #advanceTo(now: number): void {
     const { env } = this.#parts;
     const stalledMs = now - env.now;
-    // The steps of a bulk leave due timers to the last of them. A timer's lateness up to the previous step has been counted.
+    // Requests that come together leave due timers to the last of them. A timer's lateness up to the previous step has been counted.
     const lateMs = now - Math.max(env.timers.next, env.now);
     env.now = now;
     env.slices.refill();
@@ -100,7 +102,7 @@ export class DynamoNode {
     const { calls } = this.#parts.env;
     calls.answered(answer.id, from);
     const purpose = calls.purpose(answer.id);
-    if (purpose) this.#on.callers.get(purpose)?.answered(from, answer);
+    if (purpose) this.#on.callers.get(purpose)?.answered?.(from, answer);
   }
 
   #callTimer(timer: CallTimer): void {

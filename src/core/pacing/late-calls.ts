@@ -30,7 +30,7 @@ export const lateCalls = {
 /** Called when a request's timer fires. If an answer may still be on its way, it sets the timer again and returns true. */
 function postponeCall({ env, pacing, detector }: Parts, timer: CallTimer): boolean {
   const { id, of, kind, dueAt = env.now } = timer;
-  const wait = { id, dueAt, isAck: of === 'put' || of === 'multi-put' };
+  const wait = { id, dueAt, isAck: of === 'put' || of === 'round-put' };
   // The failure detector allows a busy link a longer silence. Only the request's final timeout shares that patience: the timer that asks a further
   // node (a hedge) fires once the peer has been silent for the usual time.
   const delivers = (peer: NodeId): boolean => kind === 'end' || detector.silentMs(peer) < env.times.suspectAfter;

@@ -10,6 +10,7 @@
  */
 import { SLOWEST } from '../limits.ts';
 import type { Message, MessageOf } from '../message.ts';
+import { idsOf } from '../message-contents.ts';
 
 /**
  * Longer messages may take the control lane too, within a token bucket: up to `bytes` at once, refilled at `perMs`. Even the slowest link carries
@@ -65,7 +66,7 @@ export class LinkProgress {
     const convoy = open ?? { seq, sentAt: now, arrivedAt: Number.POSITIVE_INFINITY };
     if (open === undefined) this.#outgoing.push(convoy);
     this.#unmarkedBytes += bytes;
-    if ('id' in message) this.#convoys.set(message.id, convoy);
+    for (const id of idsOf(message)) this.#convoys.set(id, convoy);
     return convoy;
   }
 

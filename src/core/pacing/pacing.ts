@@ -12,7 +12,7 @@ import type { LongAnswer, Wait } from '../dynamo/extensions/pacing.ts';
 import type { NodeId } from '../ids.ts';
 import { limits, SLOWEST } from '../limits.ts';
 import type { Message, MessageOf } from '../message.ts';
-import { lengthOf, SHORT_BYTES } from '../message-contents.ts';
+import { isShort, lengthOf } from '../message-contents.ts';
 import type { Send } from '../ready.ts';
 import type { Calls } from '../step/calls.ts';
 import { AnswerQueue } from './answer-queue.ts';
@@ -77,10 +77,10 @@ export class Pacing {
 
   /**
    * Assigns each message of a step to its lane, and adds a *marker* behind long ones: a ping whose pong shows that they have arrived
-   * (link-progress.ts). `mayWait`: the driver is batching the messages, and a marker would make it send the batch early ([BATCH-2]).
+   * (link-progress.ts).
    */
-  dispatch(sends: readonly Send[], mayWait: boolean): readonly Send[] {
-    const leaving = sends.map((send) => this.#withLane(send, mayWait));
+  dispatch(sends: readonly Send[]): readonly Send[] {
+    const leaving = sends.map((send) => this.#withLane(send));
     const { now, times } = this.#parts.env;
     for (const to of this.#toMark) {
       const seq = this.#links.get(to)?.mark(now, times.gossip);
@@ -92,7 +92,7 @@ export class Pacing {
     return leaving;
   }
 
-  #withLane(send: Send, mayWait: boolean): Send {
+  #withLane(send: Send): Send {
     const { env, nextHop } = this.#parts;
     const { to, message } = send;
     const hop = nextHop(to);
@@ -100,13 +100,15 @@ export class Pacing {
     // A relayed marker takes the bulk lane here too, so that it does not overtake the long messages whose arrival it is to prove.
     if (message.type === 'relay' && 'isMarker' in message.message) return { ...send, isBulk: true };
     const bytes = lengthOf(message);
-    if (!send.isBulk && (bytes <= SHORT_BYTES || this.#linkTo(hop).letsOvertake(bytes, env.now))) {
+    if (!send.isBulk && (isShort(message, bytes) || this.#linkTo(hop).letsOvertake(bytes, env.now))) {
       if (hop === to) this.carried.note(to, message, { arrivedAt: env.now });
       return send;
     }
     const link = this.#linkTo(hop);
     const convoy = link.addBulk(message, bytes, env.now, env.calls.nextId());
     if (hop === to) this.carried.note(to, message, convoy);
+    // The rounds of a busy node get their marker at the next tick, since its pong would take a frame of its own.
+    const mayWait = message.type === 'round' && message.mayWait;
     if (!mayWait || link.unmarkedBytes > limits.pageBytes) this.#toMark.add(hop);
     return { ...send, isBulk: true };
   }

@@ -14,8 +14,8 @@ import type { Timers } from './timers.ts';
 const peerPurposes = [
   'put',
   'get',
-  'multi-put',
-  'multi-get',
+  'round-put',
+  'round-get',
   'load',
   'inspect',
   'search',
@@ -26,7 +26,7 @@ const peerPurposes = [
 /** The part of a node that made a call. */
 export type PeerPurpose = (typeof peerPurposes)[number];
 
-export const answerTypes = ['stored', 'refused', 'lacking', 'fetched', 'fetched-page', 'loaded'] as const;
+export const answerTypes = ['stored', 'refused', 'lacking', 'fetched', 'loaded'] as const;
 const answers: ReadonlySet<string> = new Set(answerTypes);
 
 /** The answers to a call. */
@@ -36,7 +36,7 @@ export const isAnswer = (message: Message): message is Answer => answers.has(mes
 
 /** A part that makes calls to peers. */
 export interface CallOwner {
-  answered(from: NodeId, answer: Answer): void;
+  answered?(from: NodeId, answer: Answer): void;
   /** The peer is suspected: most likely no answer will come. A part that forgets all calls to such a peer need not hear it. */
   suspected?(peer: NodeId, id: number): void;
   /** From now on, the call does not wait for silent peers (membership/silence.ts). One of its own may have just become silent. */

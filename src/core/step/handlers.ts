@@ -13,6 +13,8 @@ import type { Timer } from './timers.ts';
 
 type Handler<Item, Context> = (item: Item, context: Context) => unknown;
 
+const none: readonly never[] = [];
+
 class Table<Tag extends string, Item extends Record<Tag, string>, Context = void> {
   readonly #tag: Tag;
   readonly #handlers = new Map<string, Handler<never, Context>>();
@@ -39,17 +41,18 @@ class Table<Tag extends string, Item extends Record<Tag, string>, Context = void
     return this.#handlers.has(kind);
   }
 
-  /** An item that no part handles is dropped. */
-  dispatch(item: Item, context: Context): void {
+  /** An item that no part handles is dropped. `after`: an interceptor that has taken the item earlier, and now passes it on. */
+  dispatch(item: Item, context: Context, after?: Handler<never, Context>): void {
     const kind = item[this.#tag];
-    const interceptors = this.#interceptors.get(kind);
-    if (interceptors) for (const intercept of interceptors) if (intercept(item as never, context) === true) return;
+    const interceptors = this.#interceptors.get(kind) ?? none;
+    for (let at = after ? interceptors.indexOf(after) + 1 : 0; at < interceptors.length; at++)
+      if (interceptors[at]?.(item as never, context) === true) return;
     this.#handlers.get(kind)?.(item as never, context);
   }
 }
 
-/** The id to reply to, and whether the request may wait for a batch ([BATCH-1]) or is one of many ([PAGE-1]). */
-export type Asking = Pick<Input & { type: 'request' }, 'id' | 'mayWait' | 'isBulk'>;
+/** The id to reply to, and how the request came. */
+export type Asking = Pick<Input & { type: 'request' }, 'id' | 'mayWait' | 'mayAbort' | 'isBulk' | 'isFollowed'>;
 
 export class Handlers {
   readonly inputs = new Table<'type', Input>('type');

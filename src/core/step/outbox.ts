@@ -22,15 +22,19 @@ const noEffects = () => ({
   links: undefined as Ready['links'],
 });
 
+type Replied = (id: number, reply: ClientReply) => void;
+
 export class Outbox {
   readonly #self: NodeId;
+  readonly #replied: Replied | undefined;
   #effects = noEffects();
   /** The node takes its messages to itself within the same step. */
   readonly #toSelf: Message[] = [];
   #writeId = 1;
 
-  constructor(self: NodeId) {
+  constructor(self: NodeId, replied?: Replied) {
     this.#self = self;
+    this.#replied = replied;
   }
 
   /** Adds to this step's batch and returns the batch's id. */
@@ -64,6 +68,7 @@ export class Outbox {
 
   reply(id: number, reply: ClientReply): void {
     this.#effects.replies.push({ id, reply });
+    this.#replied?.(id, reply);
   }
 
   /** Ends a request that has waited for the disk. */
@@ -83,6 +88,10 @@ export class Outbox {
   dial(peers: readonly NodeId[], links?: Ready['links']): void {
     this.#effects.dial = peers;
     this.#effects.links = links;
+  }
+
+  get hasMessageToSelf(): boolean {
+    return this.#toSelf.length > 0;
   }
 
   next(): Message | undefined {

@@ -15,12 +15,12 @@ export type CallTimer = {
   /** When it first fired, if a slow connection has postponed it since ([NET-14]). */
   readonly dueAt?: number;
 } & (
-  | { readonly kind: 'check'; readonly of: 'put' | 'get' | 'multi-put' | 'multi-get'; readonly mayWait: boolean }
-  | { readonly kind: 'hedge'; readonly of: 'put' | 'get' | 'multi-put' | 'load' }
+  | { readonly kind: 'check'; readonly of: 'put' | 'get' | 'round-put' | 'round-get' }
+  | { readonly kind: 'hedge'; readonly of: 'put' | 'get' | 'round-put' | 'round-get' | 'load' }
   /** `event`: a client's change of the ring. */
   | {
       readonly kind: 'end';
-      readonly of: 'put' | 'get' | 'multi-put' | 'multi-get' | 'inspect' | 'search' | 'list' | 'load' | 'event';
+      readonly of: 'put' | 'get' | 'round-put' | 'round-get' | 'inspect' | 'search' | 'list' | 'load' | 'event';
     }
 );
 
@@ -34,6 +34,7 @@ export type Timer =
   | CallTimer
   | { readonly kind: 'lease' }
   | { readonly kind: 'prefix' }
+  | { readonly kind: 'round' }
   | { readonly kind: 'pull' }
   | { readonly kind: 'hints' }
   | { readonly kind: 'presence' }

@@ -36,9 +36,10 @@ export function compose(options: NodeOptions): Subsystems {
 const registrantsOf = (parts: Subsystems): readonly Registrant<Subsystems>[] => [
   // These intercept gets and puts, in this order. The coordinator gets those that none of them takes.
   parts.groupLinks,
+  parts.commitFirst,
+  parts.window,
   parts.searches,
-  parts.heldPuts,
-  parts.bulk,
+  parts.rounds,
   // The node learns the room's time from a `compare` before any other part takes that message.
   parts.roomTime,
   parts.listsFirst,
@@ -66,9 +67,8 @@ const registrantsOf = (parts: Subsystems): readonly Registrant<Subsystems>[] => 
   parts.topics,
   parts.routeChanges,
   parts.reapedAntiEntropy,
-  parts.multiPuts,
-  parts.multiGets,
-  parts.multiAnswers,
+  parts.roundPuts,
+  parts.roundGets,
   parts.pulls,
   parts.pullAnswers,
   parts.presence,

@@ -2,7 +2,6 @@
  * The product's answers to the questions of the Dynamo layer (dynamo/extensions). Each answer names the part that gives it.
  */
 
-import { mayWait, ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import { KeptQuorum, keptReadersOf } from '../devices/kept/kept-answers.ts';
 import { acksBeyondN, awaitsKeptNode, expectsKeptNode, standIn, withKeptNodes } from '../devices/kept/kept-puts.ts';
 import type { Copies } from '../dynamo/extensions/copies.ts';
@@ -64,22 +63,21 @@ export const pacingOf = ({
   pacing,
   uplink,
   rest,
-  busy,
+  pace,
   pulls,
   prefixWatches,
   importing,
 }: Subsystems): PacingRules => ({
-  dispatch: (sends, input) => pacing.dispatch(sends, mayWait(input)),
+  dispatch: (sends) => pacing.dispatch(sends),
   isOverdue: (peer, wait) => pacing.isOverdue(peer, wait),
   isBusy: (peer) => pacing.isBusy(peer),
   answerInTurn: (peer, answer) => pacing.answerInTurn(peer, answer),
-  batchedMs: ROUND_TRIP_WAIT_MS,
   carried: pacing.carried,
   uplink,
   idle: rest,
   movesManyKeys: () => prefixWatches.isFillingReplica || importing.isUnderWay,
   isPulling: (partition) => pulls.isUnderWay(partition),
-  mayCompare: () => busy.takeRound(env.now),
+  takesTurn: (job) => pace.takesTurn(job, env.now),
 });
 
 export const forgettingOf = ({ forgetting, reapedAntiEntropy }: Subsystems): ForgettingRules => ({

@@ -4,7 +4,6 @@
  * Scenarios: sim/scenarios/membership.test.ts.
  */
 
-import { mayWait } from '../batching/batcher.ts';
 import { addsToNote, forEachPeer, type Listeners } from '../dynamo/capabilities/events.ts';
 import type { Subsystems } from './parts.ts';
 
@@ -48,7 +47,9 @@ const workOf = ({ env, rest, watches, prefixWatches, routeChanges, ringChanges, 
 const ofSteps = (parts: Subsystems, work: Work): Listeners => ({
   postpone: [parts.detector, parts.groupLinks],
   stalled: [parts.roomTime, parts.detector, parts.outVoting, parts.lifecycle, () => parts.freshness.interrupted()],
-  inputArrives: [parts.bulk, (input) => mayWait(input) && parts.busy.extend(parts.env.now)],
+  inputArrives: [parts.rounds],
+  drained: [parts.rounds],
+  replied: [parts.window],
   stepped: [parts.confirmations, parts.listsFirst, parts.freshness, parts.outgoing],
   visibilityChanged: [
     (isHidden) => (isHidden ? parts.groupLinks.pageHidden() : work.leaveIdleMode()),
@@ -61,7 +62,8 @@ const ofSteps = (parts: Subsystems, work: Work): Listeners => ({
     parts.unsynced,
     () => parts.freshness.isNoted || work.writeNote(),
     () => parts.subscriptions.flush(),
-    () => parts.heldPuts.flush(),
+    () => parts.commitFirst.flush(),
+    () => parts.rounds.flush(),
   ],
   closing: [() => parts.runs.end() && work.writeNote()],
 });
@@ -175,7 +177,8 @@ const ofDisk = (parts: Subsystems, work: Work): Listeners => ({
     parts.forgetting,
     parts.membership,
     parts.answers,
-    parts.multiAnswers,
+    parts.inbox,
+    parts.rounds,
     parts.inheritance,
     parts.rest,
     (write, complete) => parts.replica.ended(write, complete, parts.env.now),
@@ -312,7 +315,7 @@ const ofRing = (parts: Subsystems, work: Work): Listeners => ({
   ],
   joining: [parts.roomTime, parts.lifecycle],
   leaving: [
-    () => parts.heldPuts.flush(),
+    () => parts.commitFirst.flush(),
     parts.lifecycle,
     () =>
       parts.loader.whenAllKnown(() => {

@@ -3,13 +3,17 @@
  * The invariant: a part is given only the dependencies that it needs.
  */
 
-import { Bulk } from '../batching/bulk.ts';
-import { BusyTime } from '../batching/busy-time.ts';
-import { MultiAnswers } from '../batching/multi-answers.ts';
-import { MultiGets } from '../batching/multi-get.ts';
-import { MultiPuts } from '../batching/multi-put.ts';
+import { CommitFirst } from '../batching/commit-first.ts';
+import { Importing } from '../batching/importing.ts';
+import { Inbox } from '../batching/inbox.ts';
+import { Mail } from '../batching/mail.ts';
+import { Pace } from '../batching/pace.ts';
 import { PullAnswers } from '../batching/pull-answers.ts';
 import { Pulls } from '../batching/pulls.ts';
+import { RoundGets } from '../batching/round-gets.ts';
+import { RoundPuts } from '../batching/round-puts.ts';
+import { Rounds } from '../batching/rounds.ts';
+import { Window } from '../batching/window.ts';
 import { Absences } from '../devices/absence/absences.ts';
 import { Attendance } from '../devices/absence/attendance.ts';
 import { Inheritance } from '../devices/absence/inheritance.ts';
@@ -37,9 +41,7 @@ import { ReapedAntiEntropy } from '../forgetting/reaped-anti-entropy.ts';
 import { ReapedSet } from '../forgetting/reaped-set.ts';
 import { RoomTime } from '../forgetting/room-time.ts';
 import type { Uptime } from '../forgetting/uptime.ts';
-import { HeldPuts } from '../lists/hold/held-puts.ts';
 import { Holds } from '../lists/hold/holds.ts';
-import { Importing } from '../lists/hold/importing.ts';
 import { Refills } from '../lists/hold/refills.ts';
 import { ListingAnswers } from '../lists/keys/listing-answers.ts';
 import { Listings } from '../lists/keys/listings.ts';
@@ -97,7 +99,7 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
   const shared = new SharedFeeds(env, replica.reaped, prefixWatches);
   const subscriptions = new Subscriptions(env, replica, { own: feeds, shared }, uplink, {
     isUnderWay: () => importing.isUnderWay,
-    brings: (key) => heldPuts.isWaiting(key),
+    brings: (key) => commitFirst.isWaiting(key),
   });
 
   const refills = new Refills(env, outgoing);
@@ -117,7 +119,7 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
     watches: prefixWatches,
     refills,
     entrance,
-    isAboutToBePut: (key) => heldPuts.isWaiting(key),
+    isAboutToBePut: (key) => commitFirst.isWaiting(key),
     beingPut: (key) => puts.versionsOf(key),
     importing,
     note: () => note.write(),
@@ -136,15 +138,18 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
   });
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
 
-  const multiPuts = new MultiPuts(env, puts);
-  const multiGets = new MultiGets(env, gets, writer, replica);
-  const bulk = new Bulk(env.limits, { multi: multiPuts, singles: puts }, { multi: multiGets, singles: gets });
-  const heldPuts: HeldPuts = new HeldPuts({
+  const window = new Window(env);
+  const pace = new Pace();
+  const mail = new Mail(env);
+  const inbox = new Inbox({ env, replica, loader, answers, entrance, mail });
+  const roundPuts = new RoundPuts(env, puts);
+  const roundGets = new RoundGets(env, gets, writer, replica, dynamo.detector);
+  const commitFirst: CommitFirst = new CommitFirst({
     env,
     replica,
     holds,
     puts,
-    bulk,
+    window,
     importing,
     receipts: dynamo.receipts,
     isHidden: () => membership.isHidden(env.self),
@@ -189,16 +194,15 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
     note: () => note.write(),
   });
   const watches = new Watches(env, loads, replica);
-  const busy = new BusyTime();
   const confirmations = new Confirmations({
     env,
     replica,
     loader,
     devices,
     unsynced,
-    busy,
-    isWritingHeld: (key) => heldPuts.isWriting(key),
-    isWriting: (key) => heldPuts.isWriting(key) || puts.isWriting(key) || multiPuts.isWriting(key),
+    pace,
+    isWritingHeld: (key) => commitFirst.isWriting(key),
+    isWriting: (key) => commitFirst.isWriting(key) || puts.isWriting(key) || roundPuts.isWriting(key),
     refill: (owner, key, known) => refills.add(owner, key, known),
     isRefilling: (owner, key) => outgoing.has(owner, key, 'repair'),
     refusing,
@@ -223,8 +227,6 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
     subscriptions,
     holds,
     refills,
-    heldPuts,
-    importing,
     listings,
     listingAnswers: new ListingAnswers({ ...dynamo, env }),
     // Devices
@@ -255,11 +257,14 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
     // Pacing and batching
     uplink,
     beats: new Beats({ env, rest: peers.rest, membership, watches }),
-    busy,
-    bulk,
-    multiPuts,
-    multiGets,
-    multiAnswers: new MultiAnswers(env, replica, answers, entrance),
+    window,
+    commitFirst,
+    importing,
+    pace,
+    inbox,
+    roundPuts,
+    roundGets,
+    rounds: new Rounds({ env, puts, gets, roundPuts, roundGets, window, inbox, mail, pace }),
     pulls,
     pullAnswers: new PullAnswers(env, replica, values),
     // Presence and monitoring

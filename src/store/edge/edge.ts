@@ -11,14 +11,14 @@ import type { Dot } from '../../core/ids.ts';
 import type { Alarm } from '../../core/monitoring/alarms.ts';
 import type { Names } from '../../room/sealed/names.ts';
 import type { Driver } from '../../runtime/driver.ts';
-import type { JoinedPut } from '../../runtime/pending-requests.ts';
+import type { Asked } from '../../runtime/pending-requests.ts';
 import { type HoldPort, isCutBack } from './holds.ts';
 import { openedPrefix } from './opened-prefix.ts';
 import type { Unreadable } from './unreadable.ts';
 
 type KeyRequest = Extract<ClientRequest, { kind: 'get' | 'put' | 'inspect' }>;
 
-export class Edge implements Pick<Driver, 'watch' | 'watchPrefix' | 'requestTogether'> {
+export class Edge implements Pick<Driver, 'watch' | 'watchPrefix'> {
   readonly #driver: Driver;
   readonly #names: Names;
   /** Undefined unless the store can decrypt. */
@@ -40,14 +40,12 @@ export class Edge implements Pick<Driver, 'watch' | 'watchPrefix' | 'requestToge
   request(
     request: KeyRequest,
     signal?: AbortSignal,
-    atTurn?: () => KeyRequest,
     isBulk?: boolean,
     named?: (dot: Dot) => void,
   ): Promise<ClientReply> {
     const unreadable = this.#unreadable;
-    if (unreadable === undefined) return this.#driver.request(request, signal, atTurn, isBulk, named);
-    const later = atTurn && (() => this.#stored(atTurn()));
-    const asking = this.#driver.request(this.#stored(request), signal, later, isBulk, named);
+    if (unreadable === undefined) return this.#driver.request(request, signal, isBulk, named);
+    const asking = this.#driver.request(this.#stored(request), signal, isBulk, named);
     if (request.kind !== 'get') return asking;
     return asking.then(async (reply) => {
       if (reply.kind !== 'get') return reply;
@@ -59,7 +57,7 @@ export class Edge implements Pick<Driver, 'watch' | 'watchPrefix' | 'requestToge
     });
   }
 
-  requestTogether(puts: readonly JoinedPut[], isBulk: boolean): void {
+  requestTogether(puts: readonly Asked<PutRequest>[], isBulk: boolean): void {
     const stored = this.#unreadable && puts.map((put) => ({ ...put, request: this.#storedPut(put.request) }));
     this.#driver.requestTogether(stored ?? puts, isBulk);
   }

@@ -10,13 +10,13 @@ import type { KeyOutcome, PutEntry } from '../../api/request-options.ts';
 import { abortable } from '../../async/abortable.ts';
 import { nextTask } from '../../async/next-task.ts';
 import { onAbort } from '../../async/on-abort.ts';
-import { isNoRoomError } from '../../runtime/admission.ts';
-import { requestBytesMax } from '../../runtime/pending-requests.ts';
+import { requestBytesMax } from '../../core/batching/request-bytes.ts';
+import { isNoRoomError } from '../../runtime/pending-requests.ts';
 import { Latest, type Signals } from '../latest.ts';
 
 /** Requests under way and outcomes that were not read yet, together: room is left for other requests. */
 const windowMax = 512;
-/** A full window is refilled only when half of it is free. So hundreds of keys share a page ([PAGE-1]). */
+/** A full window is refilled only when half of it is free. So hundreds of keys share a round ([ROUND-1]). */
 const refilledAt = 0.5;
 /** The longest time for which entries are taken without yielding to the page, in ms. */
 const turnMs = 10;

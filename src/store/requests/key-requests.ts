@@ -7,6 +7,7 @@ import type { Codec, Receipt, Versions } from '../../api/api.ts';
 import { OverloadedError, StorageError, UnreachableError } from '../../api/errors.ts';
 import { abortable } from '../../async/abortable.ts';
 import { throwIfAborted } from '../../async/on-abort.ts';
+import { requestBytesMax, sizeOfPut, sizeOfRequest } from '../../core/batching/request-bytes.ts';
 import type { ClientReply, GetOutcome, PutRequest, Search } from '../../core/client-requests.ts';
 import type { Times } from '../../core/config.ts';
 import type { CopiedWrite } from '../../core/dynamo/version/copy.ts';
@@ -15,13 +16,7 @@ import { isChunk } from '../../core/file-keys.ts';
 import type { Actor, Dot } from '../../core/ids.ts';
 import type { Cipher } from '../../room/sealed/sealing.ts';
 import type { Driver } from '../../runtime/driver.ts';
-import {
-  type JoinedPut,
-  requestBytesMax,
-  sizeOfPut,
-  sizeOfRequest,
-  waitingBytesMax,
-} from '../../runtime/pending-requests.ts';
+import { type Asked, waitingBytesMax } from '../../runtime/pending-requests.ts';
 import { encodeToken } from '../../wire/token.ts';
 import type { CallOptions, Given } from '../call-options.ts';
 import type { Edge } from '../edge/edge.ts';
@@ -34,7 +29,7 @@ import { Repeats, repeatTime } from './repeats.ts';
 import { Session } from './session.ts';
 import { type EditPut, Writes } from './writes.ts';
 
-/** `isBulk` marks the requests of `putMany`, `getMany`, an export or an import ([PAGE-1], [BATCH-1]). */
+/** `isBulk` marks the requests of `putMany`, `getMany`, an export or an import ([ROUND-1]). */
 type Options = Partial<Given<CallOptions>> & {
   readonly isBulk?: boolean;
   /** Set for the requests of a batch job, which wait for silent nodes ([REQ-6]). A collection's edits do not. */
@@ -163,14 +158,13 @@ export class KeyRequests {
     if (writing !== undefined) await abortable(writing, signal, this.#driver.closed);
     const copying = this.#copying(isChunk(key) && search !== 'here');
     if (copying !== undefined) await abortable(copying, signal, this.#driver.closed);
-    // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
     const how = {
       ...(search && { search }),
       ...(writers && { writers }),
       ...(w || isPatient ? { isPatient: true as const } : {}),
     };
-    const request = () => ({ kind: 'get', key, r, session: this.session.seen(key), ...how }) as const;
-    const { outcome } = expectReply(await this.#edge.request(request(), signal, request, isBulk), 'get');
+    const request = { kind: 'get', key, r, session: this.session.seen(key), ...how } as const;
+    const { outcome } = expectReply(await this.#edge.request(request, signal, isBulk), 'get');
     // Later gets would wait in vain for writes that no entry has.
     if (writers) return outcome;
     this.session.saw(key, outcome.context);
@@ -197,7 +191,7 @@ export class KeyRequests {
     };
     // The core waits for the keeper alone ([KEEP-13]). A larger W also needs the tabs behind it.
     if (w > 2 && this.#awaitsKeeper(key)) await this.#keeperLink(signal);
-    const send = () => this.#edge.request(request, signal, undefined, isBulk, this.#namerOf(request, number));
+    const send = () => this.#edge.request(request, signal, isBulk, this.#namerOf(request, number));
     return this.#receiptIn(request, await (kind === 'delete' ? this.writes.afterEdits(call, signal, send) : send()));
   }
 
@@ -250,7 +244,7 @@ export class KeyRequests {
     }
   }
 
-  #joinedPutOf(put: EditPut): JoinedPut {
+  #joinedPutOf(put: EditPut): Asked<PutRequest> {
     const request = this.#requestOf(put.key, put.value, put.context, put.number);
     const tell = (reply: ClientReply): void => {
       let receipt: Receipt;

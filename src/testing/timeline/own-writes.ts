@@ -61,7 +61,6 @@ export function followWrites(
     before(input) {
       if (input.type !== 'request') return;
       if (input.request.kind === 'put') puts.set(input.id, input.request);
-      if (input.request.kind === 'save') puts.set(input.request.client, input.request.put);
     },
     after({ notices, replies }) {
       for (const notice of notices) {

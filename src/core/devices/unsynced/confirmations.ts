@@ -48,8 +48,8 @@ interface Parts {
   readonly devices: Devices;
   readonly unsynced: Unsynced;
   readonly uploads: FileUploads;
-  /** Until when the node's clients keep it busy ([BATCH-1]). */
-  readonly busy: { readonly until: number };
+  /** Until when the node's clients keep it busy ([ROUND-4]). */
+  readonly pace: { readonly busyUntil: number };
   /** Whether a put of the key by this node has no reply yet. */
   isWriting(key: string): boolean;
   /** Whether a put of this held key has no reply yet. Such a key is unsynced from its local commit on, but the put's acks mostly confirm it. */
@@ -158,12 +158,12 @@ export class Confirmations {
 
   /** Runs at the end of each step. */
   stepped(): void {
-    const { env, unsynced, busy } = this.#parts;
+    const { env, unsynced, pace } = this.#parts;
     if (!unsynced.isOn) return;
     const { grown, confirmed } = unsynced.news;
     const graceMs = Math.min(LONGEST_GRACE_MS, GRACE_MS + unsynced.keys.size);
     if (grown.size + confirmed.length > 0) this.#askAt = Math.min(this.#askAt, env.now + graceMs);
-    if (env.now >= this.#askAt && this.#mayPutOff()) this.#askAt = busy.until;
+    if (env.now >= this.#askAt && this.#mayPutOff()) this.#askAt = pace.busyUntil;
     if (env.now >= this.#askAt) this.#askAll();
     const dueAt = Math.min(this.#askAt, unsynced.note());
     if (env.now >= this.#timerAt) this.#timerAt = Number.POSITIVE_INFINITY;
@@ -180,7 +180,7 @@ export class Confirmations {
     const { env, devices, unsynced } = this.#parts;
     const { grown, confirmed } = unsynced.news;
     const hasNamedSome = unsynced.keys.size > grown.size;
-    if (env.now >= this.#parts.busy.until || !hasNamedSome || confirmed.length > 0) return false;
+    if (env.now >= this.#parts.pace.busyUntil || !hasNamedSome || confirmed.length > 0) return false;
     return env.reach.reached().every((peer) => !this.#isAsked(peer) || (devices.isHere(peer) && this.#peers.has(peer)));
   }
 

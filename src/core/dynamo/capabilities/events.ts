@@ -3,6 +3,7 @@
  * listeners.ts has the lists. A listener is a part with a method of the event's name, or a function.
  * The invariant: `emit` returns only when all listeners have run. A listener may emit further events.
  */
+import type { ClientReply } from '../../client-requests.ts';
 import type { NodeId, Partition } from '../../ids.ts';
 import type { Message, MessageOf } from '../../message.ts';
 import type { Input } from '../../ready.ts';
@@ -28,7 +29,11 @@ export interface NodeEvents {
   stalled: (ms: number) => void;
   /** The node is about to handle this input. */
   inputArrives: (input: Input) => void;
-  /** The node has handled an input, the timers that were due, and its messages to itself. */
+  /** The node has handled an input, the timers that were due, and its messages to itself. If a listener sends more of those, it is called again. */
+  drained: () => void;
+  /** A client's request has its reply. */
+  replied: (request: number, reply: ClientReply) => void;
+  /** The step ends. */
   stepped: () => void;
   /** Twice a second: pings, verdicts, and work that waits for a better moment. */
   tick: () => void;

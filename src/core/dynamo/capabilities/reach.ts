@@ -44,7 +44,7 @@ export class Reach {
     return node === this.#facts.self || detector.usable(node) || gateways.routes.has(node);
   }
 
-  /** Whether messages reach the node without a relay or gateway. Only such a link carries multi-key messages ([PAGE-1], [AE-7]). */
+  /** Whether messages reach the node without a relay or gateway. Only such a link carries multi-key messages ([ROUND-1], [AE-7]). */
   isDirect(node: NodeId): boolean {
     const { detector, directLinks } = this.#sources;
     return node === this.#facts.self || (directLinks.has(node) && detector.via(node) === undefined);

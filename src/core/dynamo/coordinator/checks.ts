@@ -11,23 +11,14 @@ type Env = Needs<'calls' | 'timers' | 'silence'>;
 
 type Check = Extract<CallTimer, { kind: 'check' }>;
 
-/**
- * Sets the check of a request that has just asked its nodes. `mayWait`: batching may hold its messages back. That makes no peer late
- * ([BATCH-3]), so such a request needs a check only while a peer is silent.
- */
-export function checkLater(
-  { calls, timers, silence, now, self }: Env,
-  of: Check['of'],
-  id: number,
-  mayWait = false,
-): void {
-  if (mayWait && !silence.isAnySilent) return;
+/** Sets the check of a request that has just asked its nodes. */
+export function checkLater({ calls, timers, silence, now, self }: Env, of: Check['of'], id: number): void {
   const peers = calls.awaited(id).filter((node) => node !== self);
   const usualMs = Math.max(...peers.map((peer) => silence.usualMs(peer)));
-  if (peers.length > 0) timers.at(now + usualMs, { kind: 'check', of, id, mayWait });
+  if (peers.length > 0) timers.at(now + usualMs, { kind: 'check', of, id });
 }
 
-export function check({ calls, silence }: Env, { id, mayWait }: Check, request: CallOwner | undefined): void {
-  if (!mayWait) for (const peer of calls.awaited(id)) silence.pingOverdue(peer);
+export function check({ calls, silence }: Env, { id }: Check, request: CallOwner | undefined): void {
+  for (const peer of calls.awaited(id)) silence.pingOverdue(peer);
   request?.passSilent?.(id);
 }

@@ -45,7 +45,7 @@ interface Get {
   readonly known: Seen;
   readonly writers: GetRequest['writers'];
   readonly fanout: Fanout;
-  /** When each node was asked, plus the time for which batching may hold the messages back. That time makes no node late ([BATCH-3]). */
+  /** When each node was asked. */
   readonly askedAt: Map<NodeId, number>;
   readonly answers: Answers;
   /** R. */
@@ -87,15 +87,12 @@ export class Gets implements CallOwner {
   }
 
   register(on: Handlers): void {
-    on.requests.handle('get', (request, { id, mayWait }) => this.request(id, request, mayWait));
+    on.requests.handle('get', (request, { id }) => this.request(id, request));
     on.callers.set('get', this);
   }
 
-  /**
-   * `mayWait`: batching may hold the get's messages back. `spentMs`: how much of its timeout the get has already used
-   * in a multi-key request that did not answer it (multi-get.ts, [PAGE-3]).
-   */
-  request(client: number, { key, r, session, writers, isPatient }: GetRequest, mayWait = false, spentMs = 0): void {
+  /** `spentMs`: how much of its timeout the get has used in a round that did not answer it ([ROUND-3]). */
+  request(client: number, { key, r, session, writers, isPatient }: GetRequest, spentMs = 0): void {
     const env = this.#env;
     this.#budget.earn();
     const needed = Math.min(r || env.ring.r, env.reach.copies);
@@ -123,10 +120,9 @@ export class Gets implements CallOwner {
       hasGivenUp: false,
     };
     this.#gets.set(get.id, get);
-    const gatheredMs = mayWait ? env.pacing.batchedMs : 0;
-    for (const target of fanout.targets) this.#ask(get, target, gatheredMs);
-    checkLater(env, 'get', get.id, mayWait);
-    this.#hedgeLater(get, gatheredMs);
+    for (const target of fanout.targets) this.#ask(get, target);
+    checkLater(env, 'get', get.id);
+    this.#hedgeLater(get);
     this.#endIn(get, env.times.requestTimeout - spentMs);
     this.#settle(get);
   }
@@ -140,10 +136,9 @@ export class Gets implements CallOwner {
     return node === this.#env.self ? 0 : 1;
   }
 
-  /** `gatheredMs`: how long batching may hold the question and its answer back. Only the first questions of a get may wait. */
-  #ask({ id, key, known, writers, askedAt }: Get, { node }: Target, gatheredMs = 0): void {
+  #ask({ id, key, known, writers, askedAt }: Get, { node }: Target): void {
     const { calls, out, limits, now, self } = this.#env;
-    askedAt.set(node, now + gatheredMs);
+    askedAt.set(node, now);
     calls.asked(id, node);
     // If the key's clock has many writers, the request carries the digest of the clock that this node knows. An owner
     // with the same clock then leaves it out of its answer ([VER-9]).
@@ -155,7 +150,6 @@ export class Gets implements CallOwner {
       key,
       ...knows,
       ...(writers && { writers }),
-      ...(gatheredMs > 0 && { mayWait: true }),
     });
   }
 
@@ -171,7 +165,7 @@ export class Gets implements CallOwner {
     const finding = { ...answer, ...state };
     get.answers.add(from, finding, (merged) => this.#replica.withoutReaped(get.key, merged));
     this.#writer.hears(get.key, state.seen);
-    this.#latencies.answered(from, Math.max(0, now - (get.askedAt.get(from) ?? now)));
+    this.#latencies.answered(from, now - (get.askedAt.get(from) ?? now));
     const isFallback = !target.primary && !target.isFormer;
     if (isFallback && state.seen.length > 0) out.mark('fallback-read');
     if (target.primary && !answer.settled) {
@@ -244,10 +238,10 @@ export class Gets implements CallOwner {
     this.#settle(get);
   }
 
-  #hedgeLater({ id, fanout }: Get, gatheredMs = 0): void {
+  #hedgeLater({ id, fanout }: Get): void {
     const { timers, now } = this.#env;
     const waiting = fanout.waiting.flatMap(({ node, isFormer }) => (isFormer ? [] : [node]));
-    timers.at(now + gatheredMs + this.#latencies.patience(waiting), { kind: 'hedge', of: 'get', id });
+    timers.at(now + this.#latencies.patience(waiting), { kind: 'hedge', of: 'get', id });
   }
 
   /** Takes the next step after each answer or failure. */

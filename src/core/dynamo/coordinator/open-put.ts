@@ -29,8 +29,6 @@ export interface Put {
   readonly isPatient: boolean;
   /** In the durability mode `one-strict`, the one node whose commit must survive a power cut. */
   readonly strictAt: NodeId | undefined;
-  /** Whether batching may hold this put's messages back. That ends once its hedge delay has passed ([BATCH-2]). */
-  readonly mayWait: boolean;
   isReplied: boolean;
   /** Whether the first hedge timer has fired, which ends the wait for the owners. From then on, an ack of a fallback node counts as much as an owner's. */
   isPastHedgeDelay: boolean;

@@ -1,7 +1,7 @@
 /**
  * The coordinator's own disk is the last fallback node of each put (put.ts), so that no put fails because other nodes are away or silent
  * ([PUT-13]). This file says when the coordinator keeps a write for the owners, and when a put waits for that disk.
- * A node *holds* a key if it stores all keys of its prefix. It has then begun to commit the write before it was sent (held-puts.ts).
+ * A node *holds* a key if it stores all keys of its prefix. It has then begun to commit the write before it was sent (commit-first.ts).
  * Scenarios: sim/scenarios/visitors.test.ts.
  */
 

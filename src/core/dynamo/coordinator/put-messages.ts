@@ -20,7 +20,6 @@ export function ship(env: Env, put: Put, targets: readonly Target[], tellsAll = 
   const { id, key, write, reason, news, toldNews, strictAt } = put;
   const { calls, out, options, self, routes } = env;
   const messages = new Map<string, MessageOf<'store'>>();
-  const patience = put.mayWait && !put.isPastHedgeDelay ? { mayWait: true as const } : {};
   const spread = routes.spreadOf(put, targets);
   for (const { node, hintFor } of targets) {
     const strict = mustBeStrict(options, strictAt === node);
@@ -29,7 +28,7 @@ export function ship(env: Env, put: Put, targets: readonly Target[], tellsAll = 
     const isNews = !tellsAll && node !== self && hintFor.length === 0;
     if (isNews || isSpread) toldNews.add(node);
     const told = `${strict} ${hintFor.join()} ${isNews}`;
-    const about = { hintFor, reason, strict, ...patience, ...(put.isRestore && { restores: true as const }) };
+    const about = { hintFor, reason, strict, ...(put.isRestore && { restores: true as const }) };
     const message = messages.get(told) ?? { type: 'store', id, key, ...(isNews ? news : write), ...about };
     messages.set(told, message);
     calls.asked(id, node);

@@ -13,7 +13,7 @@
  */
 
 import type { PutRequest } from '../../client-requests.ts';
-import { lateAfter } from '../../config.ts';
+import { lateAfter, mustBeStrict } from '../../config.ts';
 import type { NodeId } from '../../ids.ts';
 import type { PutOutcome } from '../../message.ts';
 import type { Answer, CallOwner } from '../../step/calls.ts';
@@ -49,15 +49,17 @@ type Env = Needs<
   | 'routes'
 >;
 
-/** A put that was sent to all its owners in a multi-put ([PAGE-2]). */
+/** A put that was sent to all its owners in a round ([ROUND-2]). */
 export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isReplied' | 'isExplicit' | 'isPatient'> {
-  /** The key's preference list when the multi-put was sent. */
+  /** The key's preference list when the round was sent. */
   readonly preference: Preference;
+  /** The owners that have committed it. */
+  readonly acks: readonly NodeId[];
   /** W. */
   readonly needed: number;
 }
 
-/** `write`: set if the put has its dot already, because this node has begun to commit it before sending it (held-puts.ts, [PUT-18]). */
+/** `write`: set if the put has its dot already, because this node has begun to commit it before sending it (commit-first.ts, [PUT-18]). */
 export type NamedPut = PutRequest & { readonly write?: KeyState<Version> };
 
 export class Puts implements CallOwner {
@@ -77,12 +79,12 @@ export class Puts implements CallOwner {
   }
 
   register(on: Handlers): void {
-    on.requests.handle('put', (request, { id, mayWait }) => this.request(id, request, mayWait));
+    on.requests.handle('put', (request, { id }) => this.request(id, request));
     on.callers.set('put', this);
   }
 
-  /** `client`: the id of the client's request. `mayWait`: batching may hold the put's messages back. */
-  request(client: number, request: NamedPut, mayWait = false): void {
+  /** `client`: the id of the client's request. */
+  request(client: number, request: NamedPut): void {
     const env = this.#env;
     const { key, w } = request;
     const fanout = fanoutOf(env, key);
@@ -114,14 +116,12 @@ export class Puts implements CallOwner {
       isExplicit: w > 0,
       isPatient: request.isPatient ?? false,
       strictAt: strictTarget(env, fanout),
-      // A value that fills a frame gains nothing by waiting.
-      mayWait: mayWait && sizeOf(write.live) < env.limits.frameBytes,
       isReplied: request.isLocal === true,
       ...untroubled,
     };
     this.#puts.set(id, put);
     ship(env, put, fanout.targets);
-    checkLater(env, 'put', id, put.mayWait);
+    checkLater(env, 'put', id);
     this.#hedgeLater(put);
     env.timers.at(env.now + env.times.requestTimeout, { kind: 'end', of: 'put', id });
   }
@@ -139,14 +139,8 @@ export class Puts implements CallOwner {
     return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date);
   }
 
-  /**
-   * Goes on with a put whose multi-put was split. It sends nothing, and sets no timer: the multi-put passes on its answers and deadlines.
-   * `acks`: the nodes that have committed their share of the multi-put, and whether strictly. Returns the id of the put.
-   */
-  takeOver(
-    { client, key, write, isReplied, isExplicit, isPatient, preference, needed }: SentPut,
-    acks: ReadonlyMap<NodeId, boolean>,
-  ): number {
+  /** Goes on with a put that has left its round. It sends nothing, and sets no timer: the round passes on its acks and deadlines. Returns its id. */
+  takeOver({ client, key, write, isReplied, isExplicit, isPatient, preference, needed, acks }: SentPut): number {
     const env = this.#env;
     const fanout = new Fanout(
       preference,
@@ -154,7 +148,8 @@ export class Puts implements CallOwner {
       env.silence,
     );
     const tally = new Tally(needed);
-    for (const [node, strict] of acks) if (fanout.answered(node)) tally.acked(node, { primary: true, strict });
+    const strict = mustBeStrict(env.options);
+    for (const node of acks) if (fanout.answered(node)) tally.acked(node, { primary: true, strict });
     const id = env.calls.begin('put');
     this.#puts.set(id, {
       id,
@@ -170,14 +165,13 @@ export class Puts implements CallOwner {
       isExplicit,
       isPatient,
       strictAt: undefined,
-      mayWait: false,
       isReplied,
       ...untroubled,
     });
     return id;
   }
 
-  /** An owner has stored nothing of a multi-put, and wants this put in a message of its own. */
+  /** An owner has not acked this put in its round, and gets it in a message of its own. */
   resend(id: number, owner: NodeId): void {
     const put = this.#puts.get(id);
     if (put?.fanout.waiting.some(({ node }) => node === owner)) ship(this.#env, put, put.fanout.again(owner), true);
@@ -266,11 +260,10 @@ export class Puts implements CallOwner {
   }
 
   /** The delay grows with the value: further copies of a long one would slow down all of them. */
-  #hedgeLater({ id, key, write, fanout, mayWait, isPastHedgeDelay }: Put): void {
-    const { timers, now, times, routes, pacing } = this.#env;
+  #hedgeLater({ id, key, write, fanout }: Put): void {
+    const { timers, now, times, routes } = this.#env;
     const secondHopMs = fanout.waiting.some(({ node }) => routes.goesThroughHub(key, node)) ? times.hedgeAfter : 0;
-    const gatheredMs = mayWait && !isPastHedgeDelay ? pacing.batchedMs : 0;
-    timers.at(now + gatheredMs + secondHopMs + lateAfter(sizeOf(write.live), times), { kind: 'hedge', of: 'put', id });
+    timers.at(now + secondHopMs + lateAfter(sizeOf(write.live), times), { kind: 'hedge', of: 'put', id });
   }
 
   /** The time is up. If no node has acked, this node stops waiting for the others, and has a moment more to store the write itself. */

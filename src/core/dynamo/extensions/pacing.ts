@@ -3,19 +3,17 @@
  * fixed. An extension may adapt both to slow connections and batteries (pacing/), and to bulk transfers (batching/).
  */
 import type { NodeId, Partition } from '../../ids.ts';
-import type { Input, Send } from '../../ready.ts';
+import type { Send } from '../../ready.ts';
 import type { VersionMetadata } from '../version/state.ts';
 
 export interface PacingRules {
   /** Takes the messages of a step, and returns those that leave now. */
-  dispatch(sends: readonly Send[], input: Input): readonly Send[];
+  dispatch(sends: readonly Send[]): readonly Send[];
   isOverdue(peer: NodeId, wait: Wait): boolean;
   /** Whether long messages are in transit on the link to the peer, so that a ping may wait behind them. */
   isBusy(peer: NodeId): boolean;
   /** Sends the answer when the link to the peer has room for it. */
   answerInTurn(peer: NodeId, answer: LongAnswer): void;
-  /** The longest that batching adds to the round trip of a request that may wait, in ms. */
-  readonly batchedMs: number;
 
   /** The long values that are crossing a link, or have just crossed it ([NET-18]). `omit` is `has` for a caller that then leaves the value out. */
   readonly carried: Record<
@@ -43,8 +41,8 @@ export interface PacingRules {
   movesManyKeys(): boolean;
   /** Whether this node is copying the whole partition from one peer ([AE-7]). */
   isPulling(partition: Partition): boolean;
-  /** The anti-entropy timer has fired. Returns false if this node is too busy to compare this time. */
-  mayCompare(): boolean;
+  /** The timer of a background job has fired. Returns false if the job yields this turn to the node's clients (P§6.5). */
+  takesTurn(job: 'anti-entropy' | 'scrub'): boolean;
 }
 
 /** A wait for the answer of a peer. */
@@ -74,7 +72,6 @@ export const atOnce = (clock: { readonly now: number }): PacingRules => ({
   isOverdue: (_peer, { dueAt }) => clock.now >= dueAt,
   isBusy: no,
   answerInTurn: (_peer, answer) => answer.send(() => undefined),
-  batchedMs: 0,
   carried: { has: no, isUnderWay: no, omit: no },
   uplink: { longestFor: () => Number.POSITIVE_INFINITY, begin: () => () => undefined },
   idle: {
@@ -86,5 +83,5 @@ export const atOnce = (clock: { readonly now: number }): PacingRules => ({
   },
   movesManyKeys: no,
   isPulling: no,
-  mayCompare: () => true,
+  takesTurn: () => true,
 });

@@ -15,6 +15,7 @@
 import { backoff } from '../../basics/backoff.ts';
 import type { NodeId } from '../../ids.ts';
 import type { Message, MessageOf, MessageType } from '../../message.ts';
+import { answersInRound, asksInRound } from '../../messages/round-message.ts';
 import type { Handlers } from '../../step/handlers.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { RoundTrip } from './round-trip.ts';
@@ -76,15 +77,7 @@ const PROBES = 3;
 const MOST_DOUBLINGS = 5;
 
 /** Requests that one of the PROOFS answers, if the node is there. */
-const ASKS: ReadonlySet<MessageType> = new Set([
-  'store',
-  'offer',
-  'fetch',
-  'store-page',
-  'fetch-page',
-  'load',
-  'compare',
-]);
+const ASKS: ReadonlySet<MessageType> = new Set(['store', 'offer', 'fetch', 'load', 'compare']);
 
 /** Messages that only come in answer to one of this node's: they prove that the link works both ways. */
 const PROOFS: ReadonlySet<MessageType> = new Set([
@@ -92,7 +85,6 @@ const PROOFS: ReadonlySet<MessageType> = new Set([
   'refused',
   'lacking',
   'fetched',
-  'fetched-page',
   'loaded',
   'pong',
   'compared',
@@ -102,7 +94,12 @@ const PROOFS: ReadonlySet<MessageType> = new Set([
 ]);
 
 /** Looks inside a relayed message: the node that passes a request on owes its answer, and the answer proves the link to that node. */
-const typeOf = (message: Message): MessageType => (message.type === 'relay' ? message.message : message).type;
+const unwrapped = (message: Message): Message => (message.type === 'relay' ? message.message : message);
+
+const asks = (message: Message): boolean => (message.type === 'round' ? asksInRound(message) : ASKS.has(message.type));
+
+const proves = (message: Message): boolean =>
+  message.type === 'round' ? answersInRound(message) : PROOFS.has(message.type);
 
 /** Reasons to give a peer more time to answer, as other parts of the node know them. */
 interface Conditions {
@@ -300,6 +297,8 @@ export class Detector {
     this.silence.heard(node);
     if (provenAt === undefined) return false;
     this.#answeredAt = Math.max(this.#answeredAt, provenAt);
+    // A busy link's rounds replace its pings. Only a ping measures the round trip, so the first one is still sent.
+    if (message.type === 'round' && peer.roundTrip.ms !== undefined) this.#putOffPing(node, peer);
     // The proof covers only the time up to `provenAt`. A request that was sent after that still needs its answer.
     if (peer.owesSince === undefined || peer.owesSince <= provenAt) {
       this.silence.answered(node, now - (peer.owesSince ?? now));
@@ -314,14 +313,14 @@ export class Detector {
   #provenAt(peer: Peer, message: Message): number | undefined {
     // A ping that reports a round trip proves that this node's last pong has arrived.
     if (message.type === 'ping' && message.rttMs !== undefined) return peer.pongedAt;
-    return PROOFS.has(typeOf(message)) ? this.#env.now : undefined;
+    return proves(unwrapped(message)) ? this.#env.now : undefined;
   }
 
   /** A message goes to the peer, which may have to answer it. */
   sent(node: NodeId, message: Message): void {
     // A relay owes the answer to a relayed ping, too. So it is suspected no later than the peers behind it.
     const isRelayedPing = message.type === 'relay' && message.to !== undefined && message.message.type === 'ping';
-    const peer = isRelayedPing || ASKS.has(typeOf(message)) ? this.#peers.get(node) : undefined;
+    const peer = isRelayedPing || asks(unwrapped(message)) ? this.#peers.get(node) : undefined;
     if (peer?.verdict === 'up') peer.owesSince ??= this.#env.now;
   }
 
@@ -364,9 +363,13 @@ export class Detector {
 
   /** A ping was answered, one of this node's or of the peer's. */
   #measured(node: NodeId, rttMs: number): void {
-    const { now, self, times } = this.#env;
     const peer = this.#peer(node);
     peer.roundTrip.sample(rttMs);
+    this.#putOffPing(node, peer);
+  }
+
+  #putOffPing(node: NodeId, peer: Peer): void {
+    const { now, self, times } = this.#env;
     peer.turnAt = now + (this.#turnTicks(node) + (self < node ? -LEAD : GRACE)) * times.ping;
   }
 

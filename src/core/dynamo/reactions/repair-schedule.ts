@@ -36,7 +36,7 @@ export class RepairSchedule {
     on.timers.handle('anti-entropy', (timer) => {
       env.timers.repeat(env.now, env.times.syncInterval, timer);
       // Even a busy node compares if its disk refuses writes, since that also tests the disk again.
-      if (env.pacing.mayCompare() || replica.isRefusing) env.events.emit('repairDue');
+      if (env.pacing.takesTurn('anti-entropy') || replica.isRefusing) env.events.emit('repairDue');
     });
     on.messages.intercept('want', ({ keys }, from) => {
       if (keys.length === 0) this.#peerHasSpace(from);

@@ -18,7 +18,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { sizeOf, textOf, type VersionMetadata } from '../version/state.ts';
 
-type Env = Needs<'out' | 'random' | 'disk' | 'clocks' | 'timers'>;
+type Env = Needs<'out' | 'random' | 'disk' | 'clocks' | 'timers' | 'pacing'>;
 
 /** The most that one slice reads: keys, and bytes of values. One key is always read. */
 const SLICE_KEYS = 8;
@@ -69,6 +69,7 @@ export class Scrub {
     const { now } = this.#env;
     const again = now + this.#env.times.scrub;
     if (!this.#replica.isOpen || this.#values.isReading || this.#reading > 0) return again;
+    if (!this.#env.pacing.takesTurn('scrub')) return again;
     if (!this.#hasBegun && this.#env.clocks.hasReturned) this.#beginAnywhere();
     if (this.#left === undefined) {
       // Just after its start, a node does not know yet whether it has returned from an absence. So it checks again soon, not only at the next pass.

@@ -1,6 +1,6 @@
 /**
  * Keeps messages within their size limits: estimates the bytes that versions and keys take, and splits a key's versions into parts that fit.
- * Messages with many keys are filled by these estimates: those that copy a partition ([AE-8]), and those of bulk puts and gets ([PAGE-1]).
+ * The messages that copy a partition are filled by these estimates ([AE-8]).
  */
 import type { KeyState, VersionMetadata } from '../version/state.ts';
 

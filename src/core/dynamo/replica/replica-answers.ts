@@ -176,9 +176,9 @@ export class ReplicaAnswers {
     });
   }
 
-  /** Calls `tell` with the key's state and its short values, or with undefined if this node may lack something of the key. */
-  tellIfComplete(key: string, tell: (told: KeyState<Told> | undefined) => void): void {
-    this.tell(key, false, (told) => {
+  /** Calls `tell` with the key's state and, unless `isBrief`, its short values, or with undefined if this node may lack something of the key. */
+  tellIfComplete(key: string, isBrief: boolean, tell: (told: KeyState<Told> | undefined) => void): void {
+    this.tell(key, isBrief, (told) => {
       const isSettled = this.#completeness.isWhole(this.#replica.place(key).partition);
       tell(isSettled && !this.#replica.lacksRefused(key, isSettled, this.#env.now) ? told : undefined);
     });

@@ -295,7 +295,7 @@ export class Subscriptions {
   /** A holder also has the states that this node asks it to store, for itself or as a relay. */
   sent(to: NodeId, message: Message): void {
     const inner = message.type === 'relay' && message.from !== undefined ? message.message : message;
-    if (inner.type !== 'store' && inner.type !== 'store-page') return;
+    if (inner.type !== 'store' && inner.type !== 'round') return;
     for (const { holds, topic, known } of this.#subscribers.get(to)?.values() ?? [])
       for (const state of holds ? statesIn(inner) : [])
         if (state.key.startsWith(topic.prefix)) known?.addRefusable(state.key, state);

@@ -1,8 +1,9 @@
-/** `putMany`, `getMany` and exports, as they reach the core's pages. sim/scenarios/pages.test.ts has the faults. */
+/** `putMany`, `getMany` and exports, as they reach the core's rounds. sim/scenarios/rounds.test.ts has the faults. */
 import { expect, test, vi } from 'vitest';
 import type { TraceEvent } from '../../../src/api/trace.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import { type CartItems, open, ring, until, within } from '../../../src/store/store.fixture.ts';
+import { holdPrefix } from '../../../src/store/watches/hold-prefix.ts';
 import { MemoryStorage } from '../../../src/testing/memory-storage.ts';
 
 const keys = Array.from({ length: 50 }, (_, at) => `key ${at + 10}`);
@@ -14,7 +15,7 @@ async function all<T>(source: AsyncIterable<T>): Promise<T[]> {
   return items;
 }
 
-test('[PAGE-1] the entries of a list, and those of an asynchronous source, share pages; a trace tells each key', async () => {
+test('[ROUND-1] the entries of a list, and those of an asynchronous source, share rounds; a trace tells each key', async () => {
   const { a } = await ring(2);
   await vi.advanceTimersByTimeAsync(5000);
   const events: TraceEvent[] = [];
@@ -26,14 +27,14 @@ test('[PAGE-1] the entries of a list, and those of an asynchronous source, share
   const count = (type: string) => types().filter((each) => each === type).length;
 
   expect(await within(all(a.putMany(entries)))).toMatchObject(keys.map(() => ({ value: { quorum: 'met' } })));
-  expect([count('store-page'), count('store')]).toEqual([1, 0]);
+  expect([count('round'), count('store')]).toEqual([2, 0]);
 
   async function* slowly() {
     yield* keys;
   }
   const read = await within(all(a.getMany(slowly())));
   expect(read.map((outcome) => outcome.status === 'fulfilled' && outcome.value.values.join()).sort()).toEqual(keys);
-  expect(count('fetch-page')).toBeGreaterThan(0);
+  expect(count('round')).toBeGreaterThan(2);
   expect(count('fetch')).toBeLessThan(keys.length / 2);
 
   const told = (kind: string, name: string) =>
@@ -42,6 +43,39 @@ test('[PAGE-1] the entries of a list, and those of an asynchronous source, share
   expect([told('sent', 'store'), told('received', 'stored')]).toEqual([keys, keys]);
   expect([told('sent', 'fetch'), told('received', 'fetched')]).toEqual([keys, keys]);
   steps.mockRestore();
+});
+
+test.each([
+  { count: 30, isHeld: false },
+  { count: 30, isHeld: true },
+  { count: 150, isHeld: false },
+])('[ROUND-1] calls that are not awaited share rounds, and keep their order: %j', async ({ count, isHeld }) => {
+  const { a } = await ring(5);
+  if (isHeld) await within(holdPrefix(a, 'key'));
+  await vi.advanceTimersByTimeAsync(5000);
+  const steps = vi.spyOn(RingNode.prototype, 'step');
+  const some = Array.from({ length: count }, (_, at) => `key ${at}`);
+  const values = (key: string) => a.get(key).then((found) => found.values);
+  const calls = [some.map(values), some.map((key) => a.put(key, [key])), some.map(values)];
+  const [before, receipts, after] = await within(Promise.all(calls.map((each) => Promise.all<unknown>(each))));
+  expect(before).toEqual(some.map(() => []));
+  expect(receipts).toMatchObject(some.map(() => ({ quorum: 'met' })));
+  expect(after).toEqual(some.map((key) => [[key]]));
+  const types = steps.mock.calls.flatMap(([, input]) => (input.type === 'message' ? input.message.type : []));
+  expect(types.filter((type) => type === 'round' || type === 'store').length).toBeLessThan(2 * count);
+  steps.mockRestore();
+});
+
+test('[OVR-1] an abort drops a get that waits, and the view counts the requests in the window', async () => {
+  const { a } = await ring(3);
+  await vi.advanceTimersByTimeAsync(5000);
+  const stop = new AbortController();
+  const gets = Array.from({ length: 300 }, (_, at) => a.get(`key ${at}`, at < 200 ? {} : { signal: stop.signal }));
+  const settled = Promise.allSettled(gets);
+  stop.abort();
+  const outcomes = await within(settled);
+  expect(outcomes.filter(({ status }) => status === 'rejected')).toHaveLength(100);
+  expect(a.view().requests).toMatchObject({ underWay: 0, waiting: 0, waitingBytes: 0 });
 });
 
 test('[STO-7] held() waits for the keys that the node has not read yet', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultTimes } from '../../config.ts';
+import { defaultTimes } from '../config.ts';
 import { Importing } from './importing.ts';
 
 function begun(count: number) {

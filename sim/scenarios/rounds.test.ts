@@ -1,4 +1,4 @@
-/** Gets and puts in bulk share pages, and end as they would have ended alone ([PAGE-1] to [PAGE-3]). */
+/** Gets and puts that come together share rounds, and end as they would have ended alone ([ROUND-1] to [ROUND-3]). */
 import { expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
 import { defaultTimes } from '../../src/core/config.ts';
@@ -35,9 +35,14 @@ function getAll(cluster: Cluster, host: Host, sessions = new Map<string, KeyCont
 
 const isMet = (outcome: PutOutcome): boolean => outcome.ok && outcome.quorum === 'met';
 const singlePuts = (cluster: Cluster) => cluster.sends('store').filter(({ message }) => message.reason === 'put');
+/** The parts of one kind that rounds have brought to other nodes. */
+const parts = <Name extends 'puts' | 'gets' | 'acks' | 'answers'>(cluster: Cluster, name: Name, since = 0) =>
+  cluster
+    .sends('round', since)
+    .flatMap(({ to, message }) => (message[name] ? [{ to, message, ...message[name] }] : []));
 const shown = (outcomes: readonly GetOutcome[]): string[] => outcomes.map(({ siblings }) => valuesOf(siblings).join());
 
-test('[PAGE-2] each owner gets one message, commits once and acks once; a receipt names only nodes that have committed', () => {
+test('[ROUND-2] each owner gets one message, commits once and acks once; a receipt names only nodes that have committed', () => {
   const cluster = ring(5);
   const since = cluster.world.now;
   for (const [at, asked] of keys.map((key) => cluster.begin(cluster.host(0), key, key)).entries()) {
@@ -50,21 +55,21 @@ test('[PAGE-2] each owner gets one message, commits once and acks once; a receip
   for (const key of keys) for (const owner of cluster.owners(key)) expect(cluster.onDisk(owner, key)).toHaveLength(1);
   const commits = cluster.committed.filter(({ batch }) => batch.writes.some(({ kind }) => kind === 'key'));
   expect(commits.map(({ batch }) => batch.strict)).toEqual([true, true, true, true, true]);
-  expect(cluster.sends('store-page', since)).toHaveLength(4);
-  expect(cluster.sends('stored', since)).toHaveLength(5);
+  expect(parts(cluster, 'puts', since)).toHaveLength(4);
+  expect(parts(cluster, 'acks', since)).toHaveLength(4);
   expect(singlePuts(cluster)).toEqual([]);
 });
 
-test('[PAGE-1] a page has at most `pageKeys` keys and each key once, and a lone request has none', () => {
+test('[ROUND-1] a round has at most `pageKeys` calls, and a lone request has none', () => {
   const cluster = ring(2, { limits: { pageKeys: 16 } });
   putAll(cluster, cluster.host(0), ['alone']);
-  expect(cluster.sends('store-page')).toEqual([]);
+  expect(cluster.sends('round')).toEqual([]);
   expect(putAll(cluster, cluster.host(0), ['key0', ...keys]).every(isMet)).toBe(true);
-  expect(cluster.sends('store-page').map(({ message }) => message.states.length)).toEqual([15, 16, 9]);
+  expect(parts(cluster, 'puts').map(({ message }) => message.puts?.states.length)).toEqual([16, 16, 9]);
   expect(cluster.dots(cluster.host(1), 'key0')).toHaveLength(2);
 });
 
-test('[PAGE-2] a slow third owner delays no receipt', () => {
+test('[ROUND-2] a slow third owner delays no receipt', () => {
   const cluster = ring(3);
   cluster.freeze(cluster.host(2));
   const since = cluster.world.now;
@@ -76,7 +81,7 @@ test.each<[string, (cluster: Cluster, owner: Host) => void]>([
   ['has a full disk', (_, { disk }) => void Object.assign(disk, { full: true })],
   ['has a silent disk', (cluster, owner) => cluster.freeze(owner)],
   ['is cut off', (cluster, owner) => cluster.isolate(owner)],
-])('[PAGE-2] if an owner %s, fallback nodes get its share of a page', (_, harm) => {
+])('[ROUND-2] if an owner %s, fallback nodes get its share of a round', (_, harm) => {
   const cluster = ring(5);
   const owner = cluster.host(1);
   const owned = keys.filter((key) => cluster.owners(key).includes(owner)).slice(0, 8);
@@ -84,10 +89,10 @@ test.each<[string, (cluster: Cluster, owner: Host) => void]>([
   for (const outcome of putAll(cluster, cluster.host(0), owned, 3)) {
     expect(outcome).toMatchObject({ ok: true, quorum: 'met', durable: 2, hinted: [{ for: owner.id }] });
   }
-  expect(cluster.mark('put-page-split')).toBe(1);
+  expect(cluster.mark('put-left-round')).toBe(owned.length);
 });
 
-test('[PAGE-2] [REQ-1] if no owner acks, each put ends in time with an unknown outcome', () => {
+test('[ROUND-2] [REQ-1] if no owner acks, each put ends in time with an unknown outcome', () => {
   const cluster = ring(3);
   for (const host of cluster.hosts) cluster.freeze(host);
   const since = cluster.world.now;
@@ -95,7 +100,7 @@ test('[PAGE-2] [REQ-1] if no owner acks, each put ends in time with an unknown o
   expect(cluster.world.now - since).toBeLessThan(defaultTimes.requestTimeout + 100);
 });
 
-test('[PAGE-2] [VER-6] a key with too many siblings fails alone, also if the page comes again', () => {
+test('[ROUND-2] [VER-6] a key with too many siblings fails alone, also if the round comes again', () => {
   const cluster = ring(3, { limits: { siblingsMax: 2 } });
   const writer = cluster.host(0);
   cluster.put(writer, 'key3', 'one');
@@ -105,7 +110,7 @@ test('[PAGE-2] [VER-6] a key with too many siblings fails alone, also if the pag
   expect(outcomes.filter(isMet)).toHaveLength(keys.length - 1);
   cluster.put(writer, 'key3', undefined, { context });
   cluster.settle();
-  const { to, message } = must(cluster.sends('store-page')[0], 'a page');
+  const { to, message } = must(parts(cluster, 'puts')[0], 'a round');
   cluster.of(to).feed({ type: 'message', from: writer.id, message });
   cluster.settle();
   expect(cluster.read(writer, 'key3')).toEqual(['one']);
@@ -114,39 +119,40 @@ test('[PAGE-2] [VER-6] a key with too many siblings fails alone, also if the pag
 test.each([
   ['acks it when both writes are complete', false],
   ['wants its puts one by one if the earlier write fails', true],
-])('[PAGE-2] an owner that is writing a key of a page already %s', (_, fails) => {
+])('[ROUND-2] an owner that is writing a key of a round already %s', (_, fails) => {
   const cluster = ring(2);
   const [writer, owner] = [cluster.host(0), cluster.host(1)];
   cluster.isolate(owner);
   putAll(cluster, writer, keys.slice(0, 2));
-  const { message } = must(cluster.sends('store-page')[0], 'a page');
+  const { message } = must(parts(cluster, 'puts')[0], 'a round');
+  const puts = must(message.puts, 'puts');
   const step = (input: Input) => must(owner.core, 'a node').step(owner.localNow, input);
   const { writes: first } = step({
     type: 'message',
     from: writer.id,
-    message: { ...message, id: 0, states: message.states.slice(0, 1) },
+    message: { type: 'round', puts: { ...puts, id: 0, states: puts.states.slice(0, 1) } },
   });
   const { writes: second, sends } = step({ type: 'message', from: writer.id, message });
   const answers = (all: readonly Send[]) =>
-    all.map((send) => send.message).filter((answer) => 'id' in answer && answer.id === message.id);
+    all.flatMap(({ message }) => (message.type === 'round' && message.acks?.id === puts.id ? message.acks.count : []));
   expect(answers(sends)).toEqual([]);
   const afterFirst = step({ type: fails ? 'write-failed' : 'written', id: must(first, 'a write').id });
-  expect(answers(afterFirst.sends)).toMatchObject(fails ? [{ type: 'refused', why: 'page' }] : []);
+  expect(answers(afterFirst.sends)).toEqual(fails ? [0] : []);
   const afterSecond = step({ type: 'written', id: must(second, 'a write').id });
-  expect(answers(afterSecond.sends)).toMatchObject(fails ? [] : [{ type: 'stored' }]);
+  expect(answers(afterSecond.sends)).toEqual(fails ? [] : [2]);
 });
 
-test('[PAGE-2] [KEEP-2] a receipt waits for the kept node', () => {
+test('[ROUND-2] [KEEP-2] a receipt waits for the kept node', () => {
   const cluster = ring(3);
   const kept = cluster.world.addKeptNode(keptZone('server'));
   cluster.world.start(kept);
   cluster.wait(10_000);
   kept.disk.latency = 30;
   for (const outcome of putAll(cluster, cluster.host(0))) expect(outcome).toMatchObject({ quorum: 'met', kept: true });
-  expect([cluster.mark('put-page'), cluster.mark('put-page-split')]).toEqual([1, 0]);
+  expect([cluster.mark('put-round'), cluster.mark('put-left-round')]).toEqual([1, 0]);
 });
 
-test('[PAGE-3] gets share one message for each owner: values from the disk, deleted keys and misses', () => {
+test('[ROUND-3] gets share one message for each owner: values from the disk, deleted keys and misses', () => {
   const cluster = ring(5, { limits: { cacheBytes: 0 } });
   putAll(cluster, cluster.host(1), keys.slice(1));
   cluster.put(cluster.host(1), 'key1', undefined, cluster.get(cluster.host(1), 'key1'));
@@ -155,19 +161,19 @@ test('[PAGE-3] gets share one message for each owner: values from the disk, dele
   expect(shown(outcomes)).toEqual(['', '', ...keys.slice(2)]);
   expect(outcomes.slice(0, 2).map(({ context }) => context.seen.length)).toEqual([0, 1]);
   for (const outcome of outcomes) expect(outcome).toMatchObject({ quorum: 'met', replicas: { length: 2 } });
-  expect(cluster.sends('fetch-page', since).length).toBeLessThanOrEqual(4);
+  expect(parts(cluster, 'gets', since).length).toBeLessThanOrEqual(4);
   expect(cluster.sends('fetch', since)).toEqual([]);
 });
 
-test.each([{ answerBytes: 4 }, { pageBytes: 2000 }])('[PAGE-3] values beyond %j are read one by one', (limits) => {
-  const cluster = ring(3, { limits });
+test('[ROUND-3] long values are read one by one', () => {
+  const cluster = ring(3, { limits: { answerBytes: 4 } });
   putAll(cluster, cluster.host(1));
   expect(shown(getAll(cluster, cluster.host(0)))).toEqual(keys);
-  expect(cluster.mark('get-left-page')).toBeGreaterThan(0);
-  expect(cluster.mark('get-left-page')).toBeLessThan(keys.length);
+  expect(cluster.mark('get-left-round')).toBeGreaterThan(0);
+  expect(cluster.mark('get-left-round')).toBeLessThan(keys.length);
 });
 
-test('[PAGE-3] if an owner is silent, the gets ask another one', () => {
+test('[ROUND-3] if an owner is silent, the gets ask another one', () => {
   const cluster = ring(3);
   putAll(cluster, cluster.host(1));
   cluster.wait(100);
@@ -175,10 +181,10 @@ test('[PAGE-3] if an owner is silent, the gets ask another one', () => {
   const outcomes = getAll(cluster, cluster.host(0));
   expect(shown(outcomes)).toEqual(keys);
   expect(outcomes.every(({ quorum }) => quorum === 'met')).toBe(true);
-  expect(cluster.mark('get-left-page')).toBeGreaterThan(0);
+  expect(cluster.mark('get-left-round')).toBeGreaterThan(0);
 });
 
-test('[PAGE-3] [GET-4] a page that lacks a version of the session does not meet the quorum', () => {
+test('[ROUND-3] [GET-4] a round that lacks a version of the session does not meet the quorum', () => {
   const cluster = ring(3);
   putAll(cluster, cluster.host(1));
   const session: KeyContext = { seen: [['aaaaaaaaaa', 0, [1, 1]]], live: [{ dot: ['aaaaaaaaaa', 1] }] };
@@ -186,22 +192,77 @@ test('[PAGE-3] [GET-4] a page that lacks a version of the session does not meet 
   expect(outcomes.map(({ quorum }) => quorum)).toEqual(['under', ...keys.slice(1).map(() => 'met')]);
 });
 
-test('[PAGE-3] an owner that has lost its disk does not answer with misses', () => {
+test('[ROUND-3] an owner that has lost its disk does not answer with misses', () => {
   const cluster = ring(3, { replication: { n: 3, r: 1, w: 3 } });
   putAll(cluster, cluster.host(1));
   cluster.world.network.cut(cluster.host(1).id, cluster.host(0).id, 'filter');
   cluster.world.network.cut(cluster.host(2).id, cluster.host(0).id, 'filter');
   cluster.wipe(cluster.host(0));
   expect(getAll(cluster, cluster.host(0)).filter(({ quorum }) => quorum === 'met')).toEqual([]);
-  expect(cluster.mark('get-left-page')).toBe(keys.length);
+  expect(cluster.mark('get-left-round')).toBe(keys.length);
 });
 
-test('[PAGE-1] a node behind a relay gets a message for each key', () => {
+test('[ROUND-1] a node behind a relay gets a message for each key', () => {
   const cluster = ring(3, { missingLinks: 1 });
   const client = cluster.host(1);
   expect(putAll(cluster, client).every(isMet)).toBe(true);
   expect(shown(getAll(cluster, client))).toEqual(keys);
   const relayed = cluster.sends('relay').map(({ message }) => message.message.type);
   expect(relayed.filter((type) => type === 'store').length).toBeGreaterThanOrEqual(keys.length);
-  expect(relayed.filter((type) => type.endsWith('-page'))).toEqual([]);
+  expect(relayed.filter((type) => type === 'round')).toEqual([]);
+});
+
+test('[ROUND-2] an ack counts only the puts before the first one that the owner refuses', () => {
+  const cluster = ring(3, { limits: { siblingsMax: 1 } });
+  const writer = cluster.host(0);
+  cluster.put(writer, 'key3', 'one');
+  const outcomes = putAll(cluster, writer, keys.slice(0, 6));
+  expect(parts(cluster, 'acks').map(({ message }) => message.acks?.count)).toEqual([3, 3]);
+  expect(outcomes.map(({ ok }) => ok)).toEqual([true, true, true, false, true, true]);
+  for (const [at, { acks }] of outcomes.entries())
+    for (const node of acks) expect(cluster.onDisk(cluster.of(node), `key${at}`)).toHaveLength(1);
+});
+
+test('[ROUND-2] [PUT-20] the put of a held key waits for a disk that stalls beyond the timeout', () => {
+  const cluster = ring(1);
+  const host = cluster.host(0);
+  cluster.answer(host, { kind: 'hold', prefix: 'key' });
+  host.disk.latency = 5 * defaultTimes.requestTimeout;
+  const asked = keys.map((key) => cluster.begin(host, key, key));
+  cluster.wait(100);
+  cluster.thaw(host);
+  expect(asked.map((each) => cluster.outcome(each)).every(isMet)).toBe(true);
+});
+
+test('[ROUND-3] only one owner of a key sends its values', () => {
+  const cluster = ring(5);
+  putAll(cluster, cluster.host(1));
+  const since = cluster.world.now;
+  expect(shown(getAll(cluster, cluster.host(0)))).toEqual(keys);
+  const told = parts(cluster, 'answers', since).flatMap(({ message }) => message.answers?.states ?? []);
+  const foreign = keys.filter((key) => !cluster.owners(key).includes(cluster.host(0)));
+  expect(told.filter((state) => state !== false && state.live[0]?.value)).toHaveLength(foreign.length);
+});
+
+test('[ROUND-3] if the owner that sends the values is stale, the get begins again alone', () => {
+  const cluster = ring(3, { times: { syncInterval: 600_000 } });
+  const reader = cluster.host(0);
+  reader.disk.full = true;
+  putAll(cluster, cluster.host(1));
+  reader.disk.full = false;
+  expect(shown(getAll(cluster, reader))).toEqual(keys);
+});
+
+test('[ROUND-3] long answers come in parts, and the gets of a lost part begin again alone', () => {
+  const cluster = ring(5, { limits: { pageBytes: 100 } });
+  putAll(cluster, cluster.host(1));
+  expect(shown(getAll(cluster, cluster.host(0)))).toEqual(keys);
+  expect(cluster.mark('get-left-round')).toBe(0);
+  const { network } = cluster.world;
+  const send = network.send.bind(network);
+  network.send = (from, to, message, lane) => {
+    if (message.type !== 'round' || !message.answers?.first) send(from, to, message, lane);
+  };
+  expect(shown(getAll(cluster, cluster.host(0)))).toEqual(keys);
+  expect(cluster.mark('get-left-round')).toBeGreaterThan(0);
 });

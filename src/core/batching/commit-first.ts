@@ -1,48 +1,47 @@
 /**
- * A user's edit must survive a reload, even if the owners of its key are slow or away. So if this node *holds* the key (it stores
- * all keys of that prefix, whichever nodes own them), it commits the write to its own disk at once, and sends it to the owners in
- * parallel. The same goes for the keys of a file ([PUT-18]). Quick successive puts of one key are merged, and travel as one.
+ * A user's edit must survive a reload, even if the owners of its key are slow or away. So a node commits its client's put to its own disk at
+ * once, and only the messages wait for the window ([PUT-18]). That concerns the keys that the node *holds* (it stores all keys of their prefix,
+ * whichever nodes own them), the keys of files, and any put that has to wait and would reach this disk anyway.
+ * Quick successive puts of one key are merged, and travel as one.
  *
- *   request ─► the write gets its name ─┬► this node's disk ─► views ─┬► receipt
- *                                       └► the owners (put.ts) ───────┘
+ *   request ─► the write gets its name ─┬► this node's disk ─► views ──────┬► receipt
+ *                                       └► the window ─► the owners ───────┘
  *
  * The invariant: the local commit waits for no other node, and for no other put. It marks the key as *unsynced* (not yet known
  * to be on another device), so the write is also sent after a reload.
  * Shortcut: with merged puts, typing in an item of 20 kB takes 685 kB instead of 1,237 kB.
- * Tests: tests/stores/files/own-disk.test.ts.
+ * Tests: tests/stores/files/own-disk.test.ts, sim/scenarios/window.test.ts.
  */
 
-import type { Bulk } from '../../batching/bulk.ts';
-import type { Needs } from '../../capabilities/needs.ts';
-import type { PutRequest } from '../../client-requests.ts';
-import type { NamedPut, Puts } from '../../dynamo/coordinator/put.ts';
-import type { PutSender, Receipts } from '../../dynamo/coordinator/receipts.ts';
-import type { Replica } from '../../dynamo/replica/replica.ts';
-import { hasTooManySiblings } from '../../dynamo/replica/sibling-limit.ts';
-import { contextOf, type KeyState, merge, sizeOf, type Version } from '../../dynamo/version/state.ts';
-import { withLastWriters } from '../../dynamo/version/writer-limit.ts';
-import type { PutOutcome } from '../../message.ts';
-import { SHORT_BYTES } from '../../message-contents.ts';
-import type { Asking, Handlers } from '../../step/handlers.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import type { PutRequest } from '../client-requests.ts';
+import type { NamedPut, Puts } from '../dynamo/coordinator/put.ts';
+import type { PutSender, Receipts } from '../dynamo/coordinator/receipts.ts';
+import type { Replica } from '../dynamo/replica/replica.ts';
+import { hasTooManySiblings } from '../dynamo/replica/sibling-limit.ts';
+import { contextOf, type KeyState, merge, sizeOf, type Version } from '../dynamo/version/state.ts';
+import { withLastWriters } from '../dynamo/version/writer-limit.ts';
+import type { PutOutcome } from '../message.ts';
+import { SHORT_BYTES } from '../message-contents.ts';
+import type { Asking, Handlers } from '../step/handlers.ts';
 import type { Importing } from './importing.ts';
+import type { Window } from './window.ts';
 
 /** When a key's pending puts reach either limit, further ones wait and are merged. A slow connection could not carry them all ([PUT-19]). */
-const WINDOW = { puts: 4, bytes: SHORT_BYTES };
+const OF_KEY = { puts: 4, bytes: SHORT_BYTES };
 
 interface Parts {
-  readonly env: Needs<'out' | 'holds' | 'storing'>;
+  readonly env: Needs<'out' | 'holds' | 'storing' | 'reach'>;
   readonly replica: Pick<Replica, 'state'>;
   readonly holds: { store(key: string, write: KeyState<Version>, ended: (isStored: boolean) => void): void };
   readonly puts: Pick<Puts, 'begin' | 'request'>;
-  readonly bulk: Pick<Bulk, 'gather'>;
+  readonly window: Pick<Window, 'request' | 'has' | 'hasKey' | 'isFullFor'>;
   readonly receipts: Receipts;
   readonly importing: Importing;
   isHidden(): boolean;
 }
 
-type Pace = Pick<Asking, 'mayWait' | 'isBulk'>;
-
-interface HeldPut {
+interface OwnPut {
   readonly client: number;
   readonly request: PutRequest;
   readonly write: KeyState<Version>;
@@ -52,16 +51,14 @@ interface HeldPut {
 
 /** Puts that travel as one, under the id of the last. `write`: the merge of theirs. */
 interface MergedPuts {
-  readonly earlier: readonly HeldPut[];
-  readonly last: HeldPut;
+  readonly earlier: readonly OwnPut[];
+  readonly last: OwnPut;
   readonly write: KeyState<Version>;
 }
 
 /** The puts of one key that have no outcome yet. */
 interface OpenKey {
-  /** By request id, the puts that are saved on this disk, but that admission control has not let through to the owners yet ([OVR-1]). */
-  readonly waiting: Map<number, HeldPut>;
-  /** The puts that wait for room in `WINDOW`, merged into one. */
+  /** The puts that wait for room in `OF_KEY`, merged into one. */
   gathered: MergedPuts | undefined;
   readonly underWay: Map<number, MergedPuts>;
 }
@@ -69,10 +66,10 @@ interface OpenKey {
 function hasRoom({ underWay }: OpenKey): boolean {
   let bytes = 0;
   for (const { write } of underWay.values()) bytes += sizeOf(write.live);
-  return underWay.size < WINDOW.puts && bytes < WINDOW.bytes;
+  return underWay.size < OF_KEY.puts && bytes < OF_KEY.bytes;
 }
 
-export class HeldPuts implements PutSender {
+export class CommitFirst implements PutSender {
   readonly #parts: Parts;
   readonly #keys = new Map<string, OpenKey>();
 
@@ -82,11 +79,11 @@ export class HeldPuts implements PutSender {
 
   register(on: Handlers): void {
     on.requests.intercept('put', (request, asking) => {
-      if (!this.#takes(asking.id, request)) return false;
-      this.request(asking.id, request, asking);
+      if (request.isLocal) this.#putLocally(asking.id, request);
+      else if (this.#comesFirst(request, asking)) this.#request(request, asking);
+      else return false;
       return true;
     });
-    on.requests.handle('save', ({ client, put }, { id }) => this.save(id, client, put));
   }
 
   isWriting(key: string): boolean {
@@ -96,33 +93,18 @@ export class HeldPuts implements PutSender {
   /** Whether a write of the key has yet to be sent to the owners. */
   isWaiting(key: string): boolean {
     const open = this.#keys.get(key);
-    return open !== undefined && (open.waiting.size > 0 || open.gathered !== undefined);
+    if (open === undefined) return false;
+    return open.gathered !== undefined || [...open.underWay.keys()].some((id) => this.#parts.window.has(id));
   }
 
-  /** Whether the put is this part's business. Any other put goes straight to the coordinator. */
-  #takes(client: number, request: PutRequest): boolean {
-    return (
-      request.isLocal === true || this.#isHeld(request) || this.#keys.get(request.key)?.waiting.has(client) === true
-    );
-  }
-
-  request(client: number, request: PutRequest, pace: Pace): void {
-    if (request.isLocal) return this.#putLocally(client, request);
-    const saved = this.#keys.get(request.key)?.waiting.get(client);
-    if (saved === undefined) this.#noteForImport(request.key, pace.isBulk === true);
-    const put = saved ?? this.#commit(client, request);
+  #request(request: PutRequest, asking: Asking): void {
+    const { window, importing } = this.#parts;
+    if (this.#keys.has(request.key)) importing.addAgain(request.key);
+    else if (asking.isBulk || window.isFullFor(request)) importing.add(request.key);
+    const put = this.#commit(asking.id, request);
     const open = this.#open(request.key);
-    open.waiting.delete(client);
     this.#gather(open, put);
-    if (hasRoom(open) || put.isRefused || this.#parts.isHidden()) this.#send(open, pace);
-  }
-
-  /** Commits a held put that still waits for admission control. `request` is called for the same put later, and sends it. */
-  save(id: number, client: number, request: PutRequest): void {
-    const reply = (): void => this.#parts.env.out.reply(id, { kind: 'done' });
-    if (!this.#isHeld(request)) return reply();
-    this.#noteForImport(request.key, true);
-    this.#open(request.key).waiting.set(client, this.#commit(client, request, reply));
+    if (hasRoom(open) || put.isRefused || this.#parts.isHidden()) this.#send(open, asking);
   }
 
   /** Sends all gathered puts now, since the page may end before the next step. */
@@ -134,26 +116,26 @@ export class HeldPuts implements PutSender {
    * Whether the put is committed here first. A put with a given `dot` (a `putCopy`, which repeats a write) is not, since
    * the owners may drop it, or store it under another dot ([REAP-5]).
    */
-  #isHeld({ key, dot }: PutRequest): boolean {
-    const { env } = this.#parts;
-    return dot === undefined && !env.leaves && env.holds.covers(key);
-  }
-
-  /** `isOneOfMany`: the put is part of a bulk, or waits for admission control. */
-  #noteForImport(key: string, isOneOfMany: boolean): void {
-    if (this.#keys.has(key)) this.#parts.importing.addAgain(key);
-    else if (isOneOfMany) this.#parts.importing.add(key);
+  #comesFirst(request: PutRequest, { mayAbort }: Asking): boolean {
+    const { env, window } = this.#parts;
+    const { key, dot } = request;
+    if (dot !== undefined || env.leaves) return false;
+    if (env.holds.covers(key)) return true;
+    // A plain put must not pass an earlier request of its key, and stays abortable while it waits if its client has asked for that.
+    if (mayAbort || !window.isFullFor(request) || window.hasKey(key)) return false;
+    // A node without links, as at the end of its page, is the only place for a put.
+    return env.storing.isOwner(env.self, key) || env.reach.linked().length === 0;
   }
 
   #open(key: string): OpenKey {
-    const open = this.#keys.get(key) ?? { waiting: new Map(), gathered: undefined, underWay: new Map() };
+    const open = this.#keys.get(key) ?? { gathered: undefined, underWay: new Map() };
     this.#keys.set(key, open);
     return open;
   }
 
-  #commit(client: number, request: PutRequest, then?: (put: HeldPut) => void): HeldPut {
+  #commit(client: number, request: PutRequest, then?: (put: OwnPut) => void): OwnPut {
     const { env, replica, holds, puts } = this.#parts;
-    const put: HeldPut = { client, request, write: puts.begin(client, request), isRefused: false };
+    const put: OwnPut = { client, request, write: puts.begin(client, request), isRefused: false };
     const ended = (isStored: boolean): void => {
       put.isRefused = !isStored;
       then?.(put);
@@ -174,18 +156,18 @@ export class HeldPuts implements PutSender {
       reply({ ok: true, context, acks: [env.self], hinted: [], quorum: 'met', durable: 0, needed: 1 });
       // The value of a file's chunk is not sent here. The sync state (unsynced/) uploads it, as fast as the connection takes it.
       if (!env.leaves && (request.deleted || env.storing.hasOwners(request.key)))
-        this.#sendToOwners(client, { ...request, write }, {});
+        this.#parts.puts.request(client, { ...request, write });
     });
   }
 
-  #gather(open: OpenKey, put: HeldPut): void {
+  #gather(open: OpenKey, put: OwnPut): void {
     const merged = open.gathered && this.#joined(open.gathered, put);
     if (merged === undefined) this.#send(open);
     open.gathered = merged ?? { earlier: [], last: put, write: put.write };
   }
 
   /** Undefined if the put cannot share their message or outcome. */
-  #joined(merged: MergedPuts, put: HeldPut): MergedPuts | undefined {
+  #joined(merged: MergedPuts, put: OwnPut): MergedPuts | undefined {
     const write = merge(merged.write, put.write);
     const fits = write.live.length <= 1 || sizeOf(write.live) <= this.#parts.env.limits.frameBytes;
     if (!fits || put.isRefused || put.request.w !== merged.last.request.w) return undefined;
@@ -193,7 +175,7 @@ export class HeldPuts implements PutSender {
     return { earlier: [...merged.earlier, merged.last], last: put, write };
   }
 
-  #send(open: OpenKey, pace: Pace = {}): void {
+  #send(open: OpenKey, asking?: Asking): void {
     const merged = open.gathered;
     if (merged === undefined) return;
     const { client, request } = merged.last;
@@ -201,12 +183,8 @@ export class HeldPuts implements PutSender {
     open.underWay.set(client, merged);
     this.#parts.receipts.redirect(client, this);
     if (merged.earlier.length > 0) this.#parts.env.out.mark('puts-gathered');
-    this.#sendToOwners(client, { ...request, write: merged.write }, pace);
-  }
-
-  #sendToOwners(client: number, request: NamedPut, { mayWait, isBulk }: Pace): void {
-    const { bulk, puts } = this.#parts;
-    if (!isBulk || !bulk.gather(client, request)) puts.request(client, request, mayWait);
+    const named: NamedPut = { ...request, write: merged.write };
+    this.#parts.window.request(named, asking ?? { id: client });
   }
 
   /**
@@ -222,12 +200,12 @@ export class HeldPuts implements PutSender {
     for (const put of [...merged.earlier, merged.last])
       receipts.give(put.client, key, this.#outcomeOf(put, outcome), write && put.write);
     if (hasRoom(open)) this.#send(open);
-    if (open.waiting.size + open.underWay.size === 0) this.#keys.delete(key);
+    if (open.underWay.size === 0) this.#keys.delete(key);
     this.#parts.importing.ended(key, !this.#keys.has(key));
   }
 
   /** If this node has stored the write, a failure becomes `unknown`: the other errors would tell the client that no node has the write. */
-  #outcomeOf({ write, isRefused }: HeldPut, outcome: PutOutcome): PutOutcome {
+  #outcomeOf({ write, isRefused }: OwnPut, outcome: PutOutcome): PutOutcome {
     if (!outcome.ok) return isRefused ? outcome : { ...outcome, error: 'unknown' };
     return { ...outcome, context: contextOf(withLastWriters(write, this.#parts.env.limits.writersMax)) };
   }

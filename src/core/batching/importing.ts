@@ -1,6 +1,6 @@
 /**
  * Keeps repair from sending the keys of an import twice. An import reaches this node's own disk faster than its puts reach the
- * owners (see held-puts.ts), so anti-entropy would find those keys missing there. This file tells whether an import is under
+ * owners (see commit-first.ts), so anti-entropy would find those keys missing there. This file tells whether an import is under
  * way, and repair waits for it ([AE-11]).
  *
  * An import leaves a backlog of keys. A busy page does not: either the connection keeps up with its puts, or it writes the same keys
@@ -10,7 +10,7 @@
  * Shortcut: an import of 1,000 items takes 546 kB instead of 671 kB.
  * Tests: importing.test.ts, sim/histories/import-stories.ts.
  */
-import type { Facts } from '../../dynamo/capabilities/facts.ts';
+import type { Facts } from '../dynamo/capabilities/facts.ts';
 
 /** Pending puts are a backlog if they have more keys, or if one has waited this long. */
 const BACKLOG = { keys: 256, ms: 1000 };

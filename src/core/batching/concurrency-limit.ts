@@ -3,7 +3,7 @@
  * time. More of them would wait in other tabs, where each delays all others, until they end
  * without an answer. The invariant: a new limit is judged only by requests that began under it.
  */
-import { ROUND_TRIP_WAIT_MS } from '../core/batching/batcher.ts';
+import { ROUND_TRIP_WAIT_MS } from './pace.ts';
 
 /** The limit of a new store: it grows from here as fast as answers come. */
 export const firstLimit = 100;
@@ -34,8 +34,8 @@ export class ConcurrencyLimit {
   }
 
   /**
-   * A request that began at `begunAt` was answered, or has ended without an answer. `othersWait`: the limit holds up other requests.
-   * `mayWait`: the request was batched. Its wait is no sign of overload, and a lower limit would make the batches small and costly.
+   * A request that began at `begunAt` was answered, or has ended without an answer. `othersWait`: the limit was reached.
+   * `mayWait`: the request has waited for rounds. That is no sign of overload, and a lower limit would make the rounds small and costly.
    */
   answered(begunAt: number, now: number, othersWait: boolean, mayWait = false): void {
     this.#hasHeldUp ||= othersWait;

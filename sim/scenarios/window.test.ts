@@ -1,0 +1,82 @@
+/** A node commits its puts at once, and one window paces their messages ([OVR-1], [PUT-18]). */
+import { expect, test } from 'vitest';
+import { firstLimit } from '../../src/core/batching/concurrency-limit.ts';
+import { nothing } from '../../src/core/dynamo/version/state.ts';
+import { statesIn } from '../../src/core/message-contents.ts';
+import type { Host } from '../world/host.ts';
+import { Cluster } from './cluster.ts';
+
+const keys = Array.from({ length: 3 * firstLimit }, (_, at) => `key${at}`);
+
+function ring(nodes: number): Cluster {
+  const cluster = new Cluster(nodes, { isBulk: true });
+  cluster.wait(3000);
+  return cluster;
+}
+
+/** In the order in which they were first sent. */
+const sentKeys = (cluster: Cluster, host: Host): string[] => [
+  ...new Set(
+    cluster.sent.flatMap(({ from, message }) => (from === host.id ? statesIn(message).map(({ key }) => key) : [])),
+  ),
+];
+
+const putOf = (key: string) =>
+  ({ kind: 'put', key, value: Uint8Array.of(1), deleted: false, w: 0, time: 1, context: nothing }) as const;
+
+test('[OVR-1] [PUT-18] an owner commits all its puts at once, and sends only a window of them', () => {
+  const cluster = ring(3);
+  const writer = cluster.host(0);
+  for (const host of cluster.except(writer)) host.pause();
+  const asked = keys.map((key) => cluster.begin(writer, key, key));
+  cluster.wait(100);
+  expect(keys.filter((key) => cluster.onDisk(writer, key).length === 0)).toEqual([]);
+  expect(sentKeys(cluster, writer)).toEqual(keys.slice(0, firstLimit));
+  for (const host of cluster.except(writer)) host.resume();
+  for (const each of asked) expect(cluster.outcome(each)).toMatchObject({ quorum: 'met' });
+  expect(sentKeys(cluster, writer)).toEqual(keys);
+});
+
+test('[PUT-18] a node without links commits the puts that wait, whoever owns their keys', () => {
+  const cluster = ring(5);
+  const writer = cluster.host(0);
+  for (const host of cluster.except(writer)) writer.feed({ type: 'peer-down', peer: host.id });
+  cluster.freeze(writer);
+  for (const key of keys) cluster.begin(writer, key, key);
+  cluster.wait(60);
+  expect(keys.filter((key) => cluster.dots(writer, key).length === 0)).toEqual([]);
+});
+
+test('[PUT-18] a node with links keeps no put of other owners', () => {
+  const cluster = ring(5);
+  const writer = cluster.host(0);
+  for (const asked of keys.map((key) => cluster.begin(writer, key, key))) cluster.outcome(asked);
+  const foreign = keys.filter((key) => !cluster.owners(key).includes(writer));
+  expect(foreign.filter((key) => cluster.dots(writer, key).length > 0)).toEqual([]);
+});
+
+test('[OVR-1] single requests and bulk work take turns', () => {
+  const cluster = ring(3);
+  const writer = cluster.host(0);
+  writer.feed({ type: 'pause', isPaused: true });
+  for (const [at, key] of ['b1', 'b2', 'b3', 's1', 's2'].entries())
+    writer.feed({ type: 'request', id: 1e6 + at, request: putOf(key), isBulk: key.startsWith('b') });
+  expect(sentKeys(cluster, writer)).toEqual([]);
+  writer.feed({ type: 'pause', isPaused: false });
+  expect(sentKeys(cluster, writer)).toEqual(['s1', 'b1', 's2', 'b2', 'b3']);
+});
+
+test('[OVR-1] an abort drops a request that waits, unless the node has committed it', () => {
+  const cluster = ring(5);
+  const writer = cluster.host(0);
+  const own = cluster.keyOwnedBy((owners) => owners.includes(writer));
+  const foreign = cluster.keyOwnedBy((owners) => !owners.includes(writer));
+  writer.feed({ type: 'pause', isPaused: true });
+  const asked = [own, foreign].map((key) => cluster.begin(writer, key, key));
+  cluster.wait(100);
+  writer.feed({ type: 'abort', ids: asked.map(({ id }) => id) });
+  writer.feed({ type: 'pause', isPaused: false });
+  cluster.wait(100);
+  expect(asked.map(({ replies }) => replies.map(({ kind }) => kind))).toEqual([['put'], ['done']]);
+  expect(sentKeys(cluster, writer)).toEqual([own]);
+});
