@@ -39,6 +39,15 @@ const isSeedCutOff = ({ sequence, outcomes }: Difference): boolean =>
     (fact) => fact.sequence === sequence?.id && fact.call === 'seed' && fact.value === 'the page closes first',
   );
 
+/** Whether a call ends sooner or with its quorum, or a read finds the key's final value sooner. */
+function isGain({ sequence, before, after, outcomes }: Difference): boolean {
+  if (after.aspect === 'time') return after.value < before.value;
+  if (after.aspect === 'quorum') return after.value === 'met';
+  const isFinal = (fact: Fact): boolean =>
+    fact.sequence === sequence?.id && fact.aspect === 'content' && fact.value === after.value;
+  return after.aspect === 'result' && outcomes.before.some(isFinal) && outcomes.after.some(isFinal);
+}
+
 /**
  * Shortcuts and waits that this build has deleted. They moved the time of all later events, and an excuse for that would hide real differences.
  * So the release plays without them.
@@ -64,6 +73,10 @@ export const withoutDeletedShortcuts: Transform = (text, path) =>
     .reduce((changed, { find, replace }) => changed.replace(find, replace), text);
 
 export const intended: readonly Intended[] = [
+  {
+    changelog: 'Gets and puts that come together share',
+    covers: (difference) => difference.sequence?.kind === 'key' && isGain(difference),
+  },
   {
     // The programs' prefixes have no slash. Such a watch is live only when it has caught up with the writes of all other keys.
     changelog: 'End the prefixes of new sealed rooms with a slash',
