@@ -80,3 +80,16 @@ test('[OVR-1] an abort drops a request that waits, unless the node has committed
   expect(asked.map(({ replies }) => replies.map(({ kind }) => kind))).toEqual([['put'], ['done']]);
   expect(sentKeys(cluster, writer)).toEqual([own]);
 });
+
+test.each([true, false])('[OVR-1] a get passes no put of its key in the other lane (puts in bulk: %s)', (isBulk) => {
+  const cluster = new Cluster(5, { isBulk, limits: { leastRoundCalls: 8 } });
+  const writer = cluster.host(0);
+  const key = cluster.keyOwnedBy((owners) => !owners.includes(writer));
+  writer.feed({ type: 'pause', isPaused: true });
+  for (const each of ['a', 'b', 'c', key]) cluster.begin(writer, each, each);
+  cluster.wait(100);
+  writer.feed({ type: 'request', id: 1e6, request: { kind: 'get', key, r: 0, session: nothing }, isBulk: !isBulk });
+  writer.feed({ type: 'pause', isPaused: false });
+  const types = cluster.sent.flatMap(({ message }) => ('key' in message && message.key === key ? message.type : []));
+  expect(types).toEqual(['store', 'store', 'store', 'fetch', 'fetch']);
+});

@@ -3,7 +3,7 @@
  * of imports and other bulk work. The lanes take turns, so a user's edit never waits behind an import, and no import starves.
  *
  * The window paces only messages. A put that waits here is on this node's disk already, if that is a place for it (commit-first.ts).
- * The invariant: the requests of a lane begin in the order in which they came.
+ * The invariant: the requests of a lane begin in the order in which they came, and so do those of a key: they all wait in one lane.
  * Scenarios: sim/scenarios/window.test.ts.
  */
 
@@ -37,6 +37,8 @@ export class Window {
   readonly #underWay = new Map<number, UnderWay>();
   /** For each key, the number of its requests that wait or are under way. */
   readonly #keys = new Map<string, number>();
+  /** For each key, its requests that wait, in order. */
+  readonly #waitingOf = new Map<string, Set<Waiting>>();
   #isBulkNext = false;
   #bytes = 0;
   #waitingBytes = 0;
@@ -99,8 +101,7 @@ export class Window {
     const bytes = bytesOfRequest(request);
     this.#count(request, 1);
     if (this.waiting === 0 && this.#hasRoom(bytes)) return this.#begin(request, asking, bytes);
-    (asking.isBulk ? this.#bulk : this.#singles).set(asking.id, { request, asking, bytes });
-    this.#waitingBytes += bytes;
+    this.#add({ request, asking, bytes });
   }
 
   /** Begins the requests for which there is room. Returns whether there were any. */
@@ -108,8 +109,8 @@ export class Window {
     const before = this.waiting;
     for (let next = this.#next(); next && this.#hasRoom(next.bytes); next = this.#next()) {
       const { request, asking, bytes } = next;
+      this.#isBulkNext = this.#singles.has(asking.id);
       this.#remove(next);
-      this.#isBulkNext = !asking.isBulk;
       this.#begin(request, { ...asking, isFollowed: true }, bytes);
     }
     return this.waiting < before;
@@ -153,8 +154,28 @@ export class Window {
     else this.#keys.delete(request.key);
   }
 
-  #remove({ asking, bytes }: Waiting): void {
-    (asking.isBulk ? this.#bulk : this.#singles).delete(asking.id);
+  /** A key's requests wait in bulk only while none of them is single. So a single request takes the earlier ones along. */
+  #add(waiting: Waiting): void {
+    const { request, asking, bytes } = waiting;
+    const ofKey = this.#waitingOf.get(keyOf(request)) ?? new Set();
+    const [first = waiting] = ofKey;
+    const joinsSingles = this.#singles.has(first.asking.id);
+    const lane = asking.isBulk && !joinsSingles ? this.#bulk : this.#singles;
+    this.#waitingOf.set(keyOf(request), ofKey.add(waiting));
+    for (const each of asking.isBulk || joinsSingles ? [waiting] : ofKey) {
+      this.#bulk.delete(each.asking.id);
+      lane.set(each.asking.id, each);
+    }
+    this.#waitingBytes += bytes;
+  }
+
+  #remove(waiting: Waiting): void {
+    const { request, asking, bytes } = waiting;
+    const ofKey = this.#waitingOf.get(keyOf(request));
+    ofKey?.delete(waiting);
+    if (ofKey?.size === 0) this.#waitingOf.delete(keyOf(request));
+    this.#singles.delete(asking.id);
+    this.#bulk.delete(asking.id);
     this.#waitingBytes -= bytes;
   }
 
@@ -165,6 +186,9 @@ export class Window {
     return size === 0 || (size < this.limit && this.#bytes + bytes <= requestBytesMax);
   }
 }
+
+/** Listings count as requests of the empty key, which no client can use. */
+const keyOf = (request: ClientRequest): string => ('key' in request ? request.key : '');
 
 /**
  * Whether the time of this reply shows how much the ring can do. A missed quorum counts as well,
