@@ -44,12 +44,13 @@ const callsMax = 1000;
 const inspections: Readonly<Record<string, string>> = { fetch: 'inspect', fetched: 'inspected' };
 
 interface Asked {
-  readonly name: string;
-  readonly key: string;
-  /** For a put, its write. */
-  readonly dot?: Dot;
-  readonly deletes?: true;
+  readonly about: { readonly request: number; readonly name: string; readonly key: string; readonly deletes?: true };
+  /** For a put, its write, and whether this node has begun to commit that. */
+  dot?: Dot;
+  isWritten?: true;
 }
+
+const isPutIn = ({ dot }: Asked, { seen }: Pick<KeyState, 'seen'>): boolean => dot !== undefined && covers(seen, dot);
 
 /** The subject of a question. */
 interface Call {
@@ -70,7 +71,10 @@ export class Traces {
   /** The subjects of questions, by the asking node, and its number of the question. The gets or puts of a round have several. */
   readonly #calls = new Map<string, readonly Call[]>();
   readonly #requests = new Map<number, Asked>();
-  readonly #writes = new Map<number, { readonly batch: WriteBatch; readonly request: number | undefined }>();
+  /** The same by key, since thousands may wait. */
+  readonly #requestsOf = new Map<string, Asked[]>();
+  /** For each write under way, the events that its end will cause. */
+  readonly #writes = new Map<number, readonly Partial<TraceEvent>[]>();
   #self: NodeId = '';
   #seq = 0;
   #stateOf: RingNode['state'] = () => noState;
@@ -85,7 +89,7 @@ export class Traces {
         if (this.isRead) this.#given(now, input);
         const ready = node.step(now, input);
         for (const reader of this.stepReaders) reader.after(ready);
-        if (this.isRead) this.#stepped(now, input, ready);
+        if (this.isRead) this.#stepped(now, ready);
         this.onStep?.(input, ready);
         return ready;
       },
@@ -98,7 +102,7 @@ export class Traces {
     return () => {
       this.#readers.delete(reader);
       if (this.isRead) return;
-      for (const noted of [this.#calls, this.#requests, this.#writes]) noted.clear();
+      for (const noted of [this.#calls, this.#requests, this.#requestsOf, this.#writes]) noted.clear();
     };
   }
 
@@ -147,43 +151,56 @@ export class Traces {
     if (input.type === 'write-failed') this.#writes.delete(input.id);
   }
 
-  #stepped(at: number, input: Input, ready: Ready): void {
-    const request = input.type === 'request' ? input.id : undefined;
-    if (ready.writes) this.#writes.set(ready.writes.id, { batch: ready.writes, request });
+  #stepped(at: number, ready: Ready): void {
     for (const notice of ready.notices) {
       if (notice.kind === 'mark') this.#emit({ at, kind: 'mark', name: notice.name });
       const asked = notice.kind === 'named' && this.#requests.get(notice.request);
-      if (asked) this.#requests.set(notice.request, { ...asked, dot: notice.dot });
+      if (asked) asked.dot = notice.dot;
     }
+    if (ready.writes) this.#writing(ready.writes);
     for (const { id, reply } of ready.replies) this.#answered(at, id, reply);
   }
 
   #asked(at: number, { id, request }: Extract<Input, { type: 'request' }>): void {
     if (request.kind !== 'get' && request.kind !== 'put' && request.kind !== 'inspect') return;
     const deletes = request.kind === 'put' && request.deleted;
-    const asked: Asked = { name: request.kind, key: request.key, ...(deletes && { deletes }) };
+    const { kind: name, key } = request;
+    const asked: Asked = { about: { request: id, name, key, ...(deletes && { deletes }) } };
+    const ofKey = this.#requestsOf.get(key) ?? [];
+    ofKey.push(asked);
+    this.#requestsOf.set(key, ofKey);
     this.#requests.set(id, asked);
-    this.#emit({ at, kind: 'asked', ...asked, request: id });
+    this.#emit({ at, kind: 'asked', ...asked.about });
   }
 
   #answered(at: number, request: number, reply: ClientReply): void {
     const asked = this.#requests.get(request);
     if (!asked) return;
     this.#requests.delete(request);
-    const { dot, ...about } = asked;
+    const { dot, about } = asked;
+    const ofKey = this.#requestsOf.get(about.key) ?? [];
+    ofKey.splice(ofKey.indexOf(asked), 1);
+    if (ofKey.length === 0) this.#requestsOf.delete(about.key);
     const dots = dot && !about.deletes ? [dotName(dot)] : [];
-    this.#emit({ at, kind: 'answered', ...about, request, dots, ...outcomeOf(reply) });
+    this.#emit({ at, kind: 'answered', ...about, dots, ...outcomeOf(reply) });
+  }
+
+  /** An entry belongs to the last put that it brings to the disk. */
+  #writing({ id, writes }: WriteBatch): void {
+    const events = writes.flatMap((each) => {
+      if (each.kind !== 'key' || each.entry === undefined) return [];
+      const { key, entry } = each;
+      const puts = this.#requestsOf.get(key)?.filter((asked) => !asked.isWritten && isPutIn(asked, entry)) ?? [];
+      for (const put of puts) put.isWritten = true;
+      return { key, request: puts.at(-1)?.about.request, dots: names(entry.live), hintFor: [...entry.hintFor] };
+    });
+    this.#writes.set(id, events);
   }
 
   #committed(at: number, write: number): void {
-    const { batch, request } = this.#writes.get(write) ?? {};
+    const events = this.#writes.get(write) ?? [];
     this.#writes.delete(write);
-    for (const each of batch?.writes ?? []) {
-      if (each.kind !== 'key' || each.entry === undefined) continue;
-      const { live, hintFor } = each.entry;
-      const told = { key: each.key, dots: names(live), hintFor: [...hintFor] };
-      this.#emit({ at, kind: 'committed', name: 'write', request, ...told });
-    }
+    for (const told of events) this.#emit({ at, kind: 'committed', name: 'write', ...told });
   }
 
   #passed(passing: Passing, message: Message): void {
@@ -253,12 +270,9 @@ export class Traces {
 
   /** The messages of a put belong to the request whose write they have seen. Those of a read belong to the last one of the key. */
   #requestOf(message: Question): number | undefined {
-    const isOf = ({ key, name, dot }: Asked): boolean =>
-      key === message.key &&
-      (message.type === 'store'
-        ? message.reason === 'put' && dot !== undefined && covers(message.seen, dot)
-        : name !== 'put');
-    return [...this.#requests].findLast(([, asked]) => isOf(asked))?.[0];
+    const isOf = (asked: Asked): boolean =>
+      message.type === 'store' ? message.reason === 'put' && isPutIn(asked, message) : asked.about.name !== 'put';
+    return this.#requestsOf.get(message.key)?.findLast(isOf)?.about.request;
   }
 
   #emit(told: Told): void {

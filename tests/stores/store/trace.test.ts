@@ -163,3 +163,13 @@ test('a trace ends with its signal and its store, and its numbers show what a sl
     for await (const _ of other.trace({ signal: AbortSignal.abort() })) throw new Error('it is over');
   }).not.toThrow();
 });
+
+test.each([3, 20])('each of %i puts that share a commit is the cause of its own key there', async (count) => {
+  const { a } = await ring(2);
+  const { events } = overhear(a);
+  await within(Promise.all(Array.from({ length: count }, (_, at) => a.put(`key ${at}`, ['tea']))));
+  const causes = (kind: string) =>
+    events.flatMap((event) => (event.kind === kind ? `${event.key}: ${event.request}` : [])).sort();
+  await until(() => causes('answered').length === count);
+  expect(causes('committed')).toEqual(causes('asked'));
+});
