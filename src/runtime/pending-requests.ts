@@ -74,9 +74,14 @@ export class PendingRequests {
 
   get load(): { readonly underWay: number; readonly waiting: number; readonly waitingBytes: number } {
     const { waiting, waitingBytes } = this.#closed.aborted ? unstarted : this.window;
-    // The node has yet to get the requests of this task.
-    const underWay = Math.min(this.size - waiting, this.window.limit);
-    return { underWay, waiting: this.size - underWay, waitingBytes };
+    // The node has yet to get the requests of this task. Those beyond its limit will wait, and count with the average size.
+    const coming = Math.max(0, this.size - waiting - this.window.limit);
+    const comingBytes = coming && Math.round((coming * this.#all.bytes) / this.size);
+    return {
+      underWay: this.size - waiting - coming,
+      waiting: waiting + coming,
+      waitingBytes: waitingBytes + comingBytes,
+    };
   }
 
   /** Whether the requests in bulk fill the node's window. */

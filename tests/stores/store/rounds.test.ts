@@ -1,6 +1,7 @@
 /** `putMany`, `getMany` and exports, as they reach the core's rounds. sim/scenarios/rounds.test.ts has the faults. */
 import { expect, test, vi } from 'vitest';
 import type { TraceEvent } from '../../../src/api/trace.ts';
+import { sizeOfRequest } from '../../../src/core/batching/request-bytes.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import { type CartItems, open, ring, until, within } from '../../../src/store/store.fixture.ts';
 import { holdPrefix } from '../../../src/store/watches/hold-prefix.ts';
@@ -94,4 +95,12 @@ test('[STO-7] held() waits for the keys that the node has not read yet', async (
   const again = await open(hub, disks[0]);
   expect(again.view().keys).toBe(0);
   expect(await within(all(again.held()))).toHaveLength(keys.length);
+});
+
+test('[OVR-1] the view counts the bytes of waiting requests in the task that has made them', async () => {
+  const { a } = await ring(1);
+  const gets = Array.from({ length: 300 }, (_, at) => a.get(`key ${at + 100}`));
+  const { waiting, waitingBytes } = a.view().requests;
+  expect([waiting, waitingBytes]).toEqual([200, 200 * sizeOfRequest('key 100')]);
+  await within(Promise.all(gets));
 });
