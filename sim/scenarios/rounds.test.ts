@@ -1,4 +1,5 @@
 /** Gets and puts that come together share rounds, and end as they would have ended alone ([ROUND-1] to [ROUND-3]). */
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
 import { defaultTimes } from '../../src/core/config.ts';
@@ -6,6 +7,7 @@ import { keptZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { KeyContext } from '../../src/core/dynamo/version/state.ts';
 import type { PutOutcome } from '../../src/core/message.ts';
 import type { Input, Send } from '../../src/core/ready.ts';
+import { messages } from '../../src/wire/messages.fixture.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup, valuesOf } from './cluster.ts';
 
@@ -265,4 +267,27 @@ test('[ROUND-3] long answers come in parts, and the gets of a lost part begin ag
   };
   expect(shown(getAll(cluster, cluster.host(0)))).toEqual(keys);
   expect(cluster.mark('get-left-round')).toBeGreaterThan(0);
+});
+
+test('[NET-3] with absurd counts, positions and ids in repeated rounds, each request gets one reply', async () => {
+  const cluster = ring(3);
+  const [host, peers] = [cluster.host(0), cluster.except(cluster.host(0))];
+  const absurd = await fc.sample(messages.round, { seed: 20_071_014, numRuns: 200 });
+  expect(absurd.some(({ puts, gets, acks, answers }) => puts && gets && acks && answers)).toBe(true);
+  for (const [at, message] of absurd.entries()) {
+    const since = cluster.world.now;
+    const asked = [0, 1].flatMap((n) => [cluster.begin(host, `${at} ${n}`, 'tea'), cluster.beginGet(host, `key${n}`)]);
+    cluster.until(() => parts(cluster, 'gets', since).length > 0, 'a round to leave');
+    const ids = [must(parts(cluster, 'puts', since)[0], 'puts').id, must(parts(cluster, 'gets', since)[0], 'gets').id];
+    // Each answer comes under its own id, under that of each open round, and at the last position that the wire allows.
+    for (const more of [{}, ...ids.map((id) => ({ id })), ...ids.map((id) => ({ id, first: 256, count: 256 }))]) {
+      const acks = message.acks && { acks: { ...message.acks, ...more } };
+      const answers = message.answers && { answers: { ...message.answers, ...more } };
+      for (const { id: from } of peers)
+        host.feed({ type: 'message', from, message: { ...message, ...acks, ...answers } });
+    }
+    cluster.until(() => asked.every(({ replies }) => replies.length > 0), 'all requests to end');
+    cluster.wait(50);
+    expect(asked.map(({ replies }) => replies.length)).toEqual([1, 1, 1, 1]);
+  }
 });
