@@ -89,15 +89,15 @@ onBothCores(() => {
       // One disk is slower: at any moment it lacks what the others have.
       b.disk.latency = 250;
       const since = cluster.world.now;
-      const rounds = () => cluster.hosts.reduce((sum, host) => sum + cluster.view(host).repair.rounds, 0);
-      const before = rounds();
+      const comparisons = () => cluster.hosts.reduce((sum, host) => sum + cluster.view(host).repair.rounds, 0);
+      const before = comparisons();
       for (let i = 0; i < 900; i++) {
         cluster.begin(a, `key${i}`, 'apple');
         cluster.wait(33);
       }
-      // Three pairs, three periods, and a few rounds more at the beginning.
-      expect(rounds() - before).toBeGreaterThanOrEqual(6);
-      expect(rounds() - before).toBeLessThanOrEqual(3 * 8);
+      // Three pairs, three periods, and a few comparisons more at the beginning.
+      expect(comparisons() - before).toBeGreaterThanOrEqual(6);
+      expect(comparisons() - before).toBeLessThanOrEqual(3 * 8);
       // Keys that are on their way to the slow disk are not sent a second time.
       const synced = cluster.sends('store', since).filter(({ message }) => message.reason === 'sync');
       expect(synced.length).toBeLessThan(10);

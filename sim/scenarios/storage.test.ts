@@ -103,7 +103,7 @@ describe('a disk that refuses', () => {
     cluster.wait(60_000);
     const early = pushes().length;
     cluster.wait(60_000);
-    // By now, two neighbours and a fallback node each ask every half a minute, and not at every round or scan.
+    // By now, two neighbours and a fallback node each ask every half a minute, and not at every comparison or scan.
     expect(pushes().length - early).toBeGreaterThan(0);
     expect(pushes().length - early).toBeLessThanOrEqual(9);
     third.disk.full = false;

@@ -106,9 +106,9 @@ export interface Times {
   readonly hintScan: number;
   /** After this long, counted while this node runs, a hint goes to the owners that are there ([HINT-4]). */
   readonly hintAge: number;
-  // Between two rounds of anti-entropy. This name and the next are public, so they keep the word "sync".
+  // Between two comparisons of anti-entropy. This name and the next are public, so they keep the word "sync".
   readonly syncInterval: number;
-  /** The first pause after a round of anti-entropy that moved something; it doubles, up to `syncInterval`. */
+  /** The first pause after a comparison of anti-entropy that moved something; it doubles, up to `syncInterval`. */
   readonly syncAgain: number;
   readonly watchLease: number;
   /** It has no effect, and is no setting. Stored ring events have it, and it is a part of their digest. */

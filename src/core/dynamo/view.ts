@@ -91,7 +91,7 @@ export function ringViewOf(parts: DynamoParts): RingView {
       times,
     },
     hints: { held: replica.hints.size, bytes: replica.hints.bytes },
-    repair: { rounds: antiEntropy.rounds, sent: antiEntropy.sent + antiEntropyAnswers.sent },
+    repair: { rounds: antiEntropy.begun, sent: antiEntropy.sent + antiEntropyAnswers.sent },
     keys: replica.size,
     extras: env.inventory.extras(),
   };

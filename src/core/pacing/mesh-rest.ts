@@ -67,7 +67,7 @@ export class MeshRest {
     return peers.length > 2 ? [...peers.filter((peer) => peer > self), ...peers.filter((peer) => peer < self)] : [];
   }
 
-  /** Whether the mesh has been unchanged long enough for all leases to be long ones, and for a round of anti-entropy with each partner. */
+  /** Whether the mesh has been unchanged long enough for all leases to be long ones, and for a comparison with each partner. */
   get #isCalm(): boolean {
     const { now, times } = this.#env;
     return now > this.#stirredAt + Math.max(times.watchLease, times.syncInterval) + times.gossip;

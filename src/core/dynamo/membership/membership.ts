@@ -61,12 +61,12 @@ type Disk =
 const TOLD_AT_ONCE = 32;
 const FAN_OUT = 8;
 /**
- * If all linked peers have the same history, a node gossips in only one of this many rounds. It never stops, because its last `status` may have
+ * If all linked peers have the same history, a node gossips in only one of this many turns. It never stops, because its last `status` may have
  * been lost.
  */
-const ROUNDS_WHEN_AGREED = 3;
-/** Replaces `ROUNDS_WHEN_AGREED` for a tab whose only gossip partner is the hub, since a WebSocket loses no message. */
-const ROUNDS_WITH_HUB = 20;
+const TURNS_WHEN_AGREED = 3;
+/** Replaces `TURNS_WHEN_AGREED` for a tab whose only gossip partner is the hub, since a WebSocket loses no message. */
+const TURNS_WITH_HUB = 20;
 
 /** Two nodes with equal digests have the same events, compacted or not, and have computed the same ring from them. */
 const digestWith = (ring: Ring, history: MembershipHistory): string => digestOf(history) + ring.hash;
@@ -393,15 +393,15 @@ export class Membership {
   }
 
   /**
-   * One round of gossip, with one random peer. In a crowd (a large room), a visitor skips more rounds the more visitors its first gateway has
+   * One turn of gossip, with one random peer. In a crowd (a large room), a visitor skips more turns the more visitors its first gateway has
    * ([CROWD-7]). That is safe, because gateways push each change to their visitors.
    */
   gossip(): void {
     const { routes, random, pacing } = this.#env;
     const { home } = this.#env.reach;
     const hasOnlyHub = this.#env.routes.group.isOn && this.#env.reach.peers().length === 1;
-    const rounds = hasOnlyHub ? ROUNDS_WITH_HUB : ROUNDS_WHEN_AGREED;
-    if (this.agreesWithAll && random.below(Math.max(rounds, home ? routes.crowd.linksOf(home) : 0)) > 0) return;
+    const turns = hasOnlyHub ? TURNS_WITH_HUB : TURNS_WHEN_AGREED;
+    if (this.agreesWithAll && random.below(Math.max(turns, home ? routes.crowd.linksOf(home) : 0)) > 0) return;
     for (const peer of random.pick(this.#env.reach.peers(), 1)) if (!pacing.idle.defers(peer)) this.greet(peer);
   }
 

@@ -10,8 +10,8 @@
  * copies its empty partitions in bulk (see pulls.ts).
  * The invariant: `HandOff.cover` is called only when the peer has committed all that this node had of a partition when the comparison began.
  *
- * A difference may be only a write that one disk completes before the other. So after a round that moved something, the next
- * one waits, twice as long each time, until a round finds all equal.
+ * A difference may be only a write that one disk completes before the other. So after a comparison that moved something, the next
+ * one waits, twice as long each time, until a comparison finds all equal.
  * The keeper may run from a *summary* (its saved Merkle roots) without loading its entries. A partition is *whole* at a node that has all
  * of its data, and otherwise *partial* (hand-off.ts).
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
@@ -71,8 +71,8 @@ const SIDE_BY_SIDE = 48;
  */
 const FEW_ROOTS = 16;
 
-/** For this many rounds in a row, a node with a summary assumes that a difference is only a write that is on its way ([WAKE-3]). */
-const PATIENT_ROUNDS = 2;
+/** For this many comparisons in a row, a node with a summary assumes that a difference is only a write that is on its way ([WAKE-3]). */
+const PATIENT_COMPARISONS = 2;
 
 export class AntiEntropy {
   readonly #env: Env;
@@ -84,9 +84,10 @@ export class AntiEntropy {
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
-  /** By peer, how many rounds in a row have moved something. */
-  readonly #busyRounds = new Map<NodeId, number>();
-  rounds = 0;
+  /** By peer, how many comparisons in a row have moved something. */
+  readonly #movingInARow = new Map<NodeId, number>();
+  /** How many comparisons this node has begun. */
+  begun = 0;
   /** How many keys this node has pushed to peers. */
   sent = 0;
 
@@ -145,7 +146,7 @@ export class AntiEntropy {
 
   /**
    * Begins the comparisons that are due. A peer that must take over a partition is due without the pause between
-   * rounds, as early as `#soonest` allows.
+   * comparisons, as early as `#soonest` allows.
    */
   tick(): void {
     for (const session of this.#sessions.values()) this.#dropIfSilent(session);
@@ -162,7 +163,7 @@ export class AntiEntropy {
 
   /** The peer is suspected: its comparison is dropped. When the peer is back, it is `due`. */
   outOfReach(peer: NodeId): void {
-    this.#busyRounds.delete(peer);
+    this.#movingInARow.delete(peer);
     this.#due.delete(peer);
     this.#sessions.delete(peer);
   }
@@ -180,13 +181,13 @@ export class AntiEntropy {
 
   /**
    * This node's disk has refused a write. The peers then cancel the keys that they have queued for it, so the
-   * comparisons stop waiting for those keys. A later round asks again.
+   * comparisons stop waiting for those keys. A later comparison asks again.
    */
   diskRefused(): void {
-    const hasAsked = this.#busyRounds.size > 0 || [...this.#sessions.values()].some(({ moved }) => moved);
+    const hasAsked = this.#movingInARow.size > 0 || [...this.#sessions.values()].some(({ moved }) => moved);
     // A full keeper stops asking for keys, with the same backoff by which its peers stop sending them ([RETRY-1]).
     if (hasAsked && this.#env.zone === keeperZone) this.#refusing.refused(this.#env.self);
-    for (const peer of this.#busyRounds.keys()) this.#due.delete(peer);
+    for (const peer of this.#movingInARow.keys()) this.#due.delete(peer);
     for (const session of [...this.#sessions.values()]) {
       if (session.wanted.size === 0) continue;
       for (const key of session.wanted.keys()) session.lacked.add(this.#replica.place(key).partition);
@@ -203,7 +204,7 @@ export class AntiEntropy {
   }
 
   /** `isLikelyEqual`: the comparison may begin with a digest of the roots. */
-  #begin(peer: NodeId, isLikelyEqual = !this.#busyRounds.has(peer)): void {
+  #begin(peer: NodeId, isLikelyEqual = !this.#movingInARow.has(peer)): void {
     const { now, out, calls } = this.#env;
     if (this.#sessions.has(peer) || !this.#env.reach.isUsable(peer) || !this.#replica.hasRoots) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#env.forgetting.catchUp()) return;
@@ -218,7 +219,7 @@ export class AntiEntropy {
     const isFromSummary = !this.#replica.isOpen;
     const id = calls.nextId();
     const session = newComparison({ id, peer, revisions, toHandOver, isBrief, isFromSummary, heardAt: now });
-    this.rounds += 1;
+    this.begun += 1;
     this.#sessions.set(peer, session);
     const roots = partitions.map((partition) => [partition, this.#replica.root(partition)] as const);
     out.send(peer, {
@@ -300,7 +301,7 @@ export class AntiEntropy {
    */
   #differsFromSummary(session: Comparison, known: MessageOf<'compared'>['differ']): void {
     const replica = this.#replica;
-    const rounds = this.#busyRounds.get(session.peer) ?? 0;
+    const moving = this.#movingInARow.get(session.peer) ?? 0;
     const differing = known.map(({ partition }) => partition);
     const unused = differing.filter((partition) => !replica.summary?.used.has(partition));
     // The peer has probably missed keys where no recent request explains the difference. If it has just returned, it
@@ -308,12 +309,12 @@ export class AntiEntropy {
     const behind = new Set([...unused, ...differing.filter((partition) => session.partial.has(partition))]);
     const missed = this.#env.keptNodes.recentKeys().filter((key) => behind.has(replica.place(key).partition));
     const explained = new Set(missed.map((key) => replica.place(key).partition));
-    if (rounds === 0 && missed.length > 0 && unused.every((each) => explained.has(each)) && !this.#loader.isLoading) {
-      // If no request has used these partitions, no write is on its way. A difference in the next round then loads the entries at once.
-      this.#busyRounds.set(session.peer, unused.length === differing.length ? PATIENT_ROUNDS : 1);
+    if (moving === 0 && missed.length > 0 && unused.every((each) => explained.has(each)) && !this.#loader.isLoading) {
+      // If no request has used these partitions, no write is on its way. A difference in the next comparison then loads the entries at once.
+      this.#movingInARow.set(session.peer, unused.length === differing.length ? PATIENT_COMPARISONS : 1);
       return this.#loader.whenEachKnown(missed, () => this.#sendMissed(session, missed));
     }
-    session.moved = unused.length === 0 && rounds < PATIENT_ROUNDS;
+    session.moved = unused.length === 0 && moving < PATIENT_COMPARISONS;
     if (session.moved) return this.#end(session);
     this.#loader.whenAllKnown(() => {
       if (this.#sessions.get(session.peer) === session) this.#descend(session, known);
@@ -402,8 +403,8 @@ export class AntiEntropy {
     const theirs = new Map(entries.map((entry) => [entry.key, entry]));
     const { push, exchange, awaitsCommit } = this.#exchange(partition, stage, theirs, upTo);
     session.stages.set(partition, exchange);
-    // `moved` causes another round. The pushes of a hand-over do not set it, since the peer's acks suffice. The peer may drop old
-    // writers from a key's clock ([VER-5]), so it would still seem to lack them, and each further round would push the key again.
+    // `moved` causes another comparison. The pushes of a hand-over do not set it, since the peer's acks suffice. The peer may drop old
+    // writers from a key's clock ([VER-5]), so it would still seem to lack them, and each further comparison would push the key again.
     session.moved ||= (push.length > 0 && !this.#handsOver(partition)) || exchange.want.length > 0 || awaitsCommit;
     // While the disk refuses writes, nothing is asked for: it would be the same keys again and again.
     const isRefusing = this.#replica.isRefusing || session.lacked.size > 0 || this.#refusing.isPaused(this.#env.self);
@@ -434,7 +435,7 @@ export class AntiEntropy {
       return this.#needs(has, state) ? [[key, this.#knownTo(has, state)] as const] : [];
     });
     // A key that the peer is still committing is not asked for: it is most likely a put that is on its way to this node, too.
-    // It may also be a repair that only the peer gets, so another round follows.
+    // It may also be a repair that only the peer gets, so another comparison follows.
     const lacking = (shares ? [...theirs.values()] : []).filter((listed) => this.#lacks(listed));
     const want = lacking.filter(({ stored }) => stored);
     const isFresh = shares && [...theirs.values()].some(({ stored }) => !stored);
@@ -545,20 +546,20 @@ export class AntiEntropy {
     if (done.length > 0 || forSyncState) out.send(peer, { type: 'synced', partitions: done, ...forSyncState });
     this.#handOff.dropHandedOver();
     // After an exchange the roots are compared once more, until they are equal.
-    const rounds = this.#busyRounds.get(peer) ?? 0;
-    const pause = backoff({ least: times.syncAgain, most: times.syncInterval }, rounds);
-    if (!moved) this.#busyRounds.delete(peer);
-    else this.#busyRounds.set(peer, rounds + 1);
+    const moving = this.#movingInARow.get(peer) ?? 0;
+    const pause = backoff({ least: times.syncAgain, most: times.syncInterval }, moving);
+    if (!moved) this.#movingInARow.delete(peer);
+    else this.#movingInARow.set(peer, moving + 1);
     const isRefused = lacked.size > 0 || this.#refusing.isPaused(peer);
-    // A comparison that became due during the round is not put off.
+    // A comparison that became due during this one is not put off.
     if (((moved && !isRefused) || this.#leavesKeptNodePartial(session)) && !this.#due.has(peer))
       this.#due.set(peer, now + pause);
     this.#begin(peer);
   }
 
   /**
-   * Whether a kept node needs another round. A partition that became equal during this round, through other messages, does not count as
-   * whole until a round finds equal roots. `keep()` waits for that, and the link to a keeper is about to go idle ([NET-19]).
+   * Whether a kept node needs another comparison. A partition that became equal during this comparison, through other messages, does not count as
+   * whole until a comparison finds equal roots. `keep()` waits for that, and the link to a keeper is about to go idle ([NET-19]).
    */
   #leavesKeptNodePartial({ peer, equal, partial }: Comparison): boolean {
     const env = this.#env;
