@@ -291,3 +291,12 @@ test('[NET-3] with absurd counts, positions and ids in repeated rounds, each req
     expect(asked.map(({ replies }) => replies.length)).toEqual([1, 1, 1, 1]);
   }
 });
+
+test('[ROUND-3] over links with a long round trip, gets end in their round', () => {
+  const cluster = ring(3);
+  for (const from of cluster.hosts)
+    for (const to of cluster.except(from)) cluster.world.network.slow(from.id, to.id, 300);
+  cluster.wait(15_000);
+  expect(getAll(cluster, cluster.host(0)).filter(({ quorum }) => quorum !== 'met')).toEqual([]);
+  expect(cluster.sends('fetch')).toEqual([]);
+});

@@ -96,7 +96,7 @@ export class RoundGets implements CallOwner {
   begin(gets: readonly RoundGet[], mayWait: boolean): Map<NodeId, RoundPart<'gets'>> {
     const parts = new Map<NodeId, RoundPart<'gets'>>();
     if (gets.length === 0) return parts;
-    const { calls, out, timers, now, times, limits } = this.#env;
+    const { calls, out, timers, now, times, limits, reach } = this.#env;
     const round: Round = new Map();
     for (const get of gets) {
       for (const reader of get.readers) {
@@ -108,8 +108,9 @@ export class RoundGets implements CallOwner {
     const id = calls.begin('round-get', ...round.keys());
     this.#rounds.set(id, round);
     out.mark('get-round');
+    const roundTripMs = Math.max(...[...round.keys()].map((owner) => reach.roundTripTo(owner)));
     // The size of the answers is not known yet. So the deadline assumes a full message for a full round, and proportionally less for fewer keys.
-    const lateMs = lateAfter((gets.length / limits.pageKeys) * limits.pageBytes, times);
+    const lateMs = roundTripMs + lateAfter((gets.length / limits.pageKeys) * limits.pageBytes, times);
     // The wait for an owner's round makes no owner late ([ROUND-6]).
     if (mayWait) timers.at(now + ROUND_TRIP_WAIT_MS, { kind: 'hedge', of: 'round-get', id });
     else checkLater(this.#env, 'round-get', id);
