@@ -143,6 +143,11 @@ const directOnly: ReadonlySet<string> = new Set(['relay', 'relay-request', 'rela
 
 export const isRelayed = (message: Message): message is Relayed => !directOnly.has(message.type);
 
+/** Whether the receiver owes an answer. */
+export const asksInRound = ({ puts, gets }: RoundMessage): boolean => puts !== undefined || gets !== undefined;
+
+export const answersInRound = ({ acks, answers }: RoundMessage): boolean => acks !== undefined || answers !== undefined;
+
 /** The part of a `status` that a hub passes on. */
 export type StatusReport = Omit<MessageOf<'status'>, 'type' | 'uptime'>;
 

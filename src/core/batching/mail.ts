@@ -6,8 +6,9 @@
 
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
+import { answersInRound, asksInRound } from '../message.ts';
 import { lengthOf } from '../message-contents.ts';
-import { answersInRound, asksInRound, type RoundMessage } from '../messages/round-message.ts';
+import type { RoundMessage } from '../messages/round-message.ts';
 
 export class Mail {
   readonly #env: Needs<'out'>;

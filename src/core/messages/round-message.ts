@@ -33,8 +33,3 @@ export interface RoundMessage {
 }
 
 export type RoundPart<Name extends keyof RoundMessage> = NonNullable<RoundMessage[Name]>;
-
-/** Whether the receiver owes an answer. */
-export const asksInRound = ({ puts, gets }: RoundMessage): boolean => puts !== undefined || gets !== undefined;
-
-export const answersInRound = ({ acks, answers }: RoundMessage): boolean => acks !== undefined || answers !== undefined;

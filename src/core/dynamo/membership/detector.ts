@@ -14,8 +14,7 @@
 
 import { backoff } from '../../basics/backoff.ts';
 import type { NodeId } from '../../ids.ts';
-import type { Message, MessageOf, MessageType } from '../../message.ts';
-import { answersInRound, asksInRound } from '../../messages/round-message.ts';
+import { answersInRound, asksInRound, type Message, type MessageOf, type MessageType } from '../../message.ts';
 import type { Handlers } from '../../step/handlers.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { RoundTrip } from './round-trip.ts';
