@@ -56,6 +56,25 @@ test.each([false, true])(
   },
 );
 
+test.each([false, true])('[KEEP-14] a get under way asks a keeper that comes within reach (in bulk: %s)', (isBulk) => {
+  const { club, key, owners, owner, context, reader } = roomOf({ isBulk });
+  club.get(reader, key);
+  club.wait(2000);
+  missWrites(owners.slice(0, 2));
+  expect(club.put(owner(2), key, 'pear', { context })).toMatchObject({ kept: true });
+  club.crash(owner(2));
+  reader.feed({ type: 'peer-down', peer: club.keeper.id, saidGoodbye: true });
+  const since = club.world.now;
+  const gets = [club.beginGet(reader, key), club.beginGet(reader, key)];
+  club.until(() => club.sends(isBulk ? 'round' : 'fetch', since).length > 0, 'the questions');
+  club.wait(1);
+  reader.feed({ type: 'peer-up', peer: club.keeper.id });
+  club.wait(1000);
+  for (const { replies } of gets)
+    expect(replies.map((reply) => reply.kind === 'get' && valuesOf(reply.outcome.siblings))).toEqual([['pear']]);
+  expect(club.mark('get-round') > 0).toBe(isBulk);
+});
+
 test('[KEEP-14] the owners meet a get when the keeper has fallen silent', () => {
   const { club, key, owner } = roomOf();
   club.keeper.pause();

@@ -193,12 +193,15 @@ export class RoundGets implements CallOwner {
     if (!state) return this.#beginAlone(get);
     const env = this.#env;
     const { client, readers, answers } = get;
-    const { key } = get.request;
+    const { key, r } = get.request;
     const { seen, live } = state;
     answers.add(owner, { seen, live, settled: true }, (merged) => this.#replica.withoutReaped(key, merged));
     this.#writer.hears(key, seen);
     if (answers.found.size < readers.length) return;
     const isDoubtfulMiss = answers.isMiss && env.reach.mayBeApart;
+    // The keeper may have come within reach since the round began ([KEEP-14]).
+    const lacksKeptNode = r === 0 && env.keptNodes.readers().some((node) => !readers.includes(node));
+    if (lacksKeptNode) return this.#beginAlone(get);
     if (isDoubtfulMiss || !answers.coversSession || answers.missing.length > 0) return this.#beginAlone(get);
     get.isOver = true;
     env.out.reply(client, { kind: 'get', outcome: outcomeOf(answers, 'met') });
