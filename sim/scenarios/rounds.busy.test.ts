@@ -80,6 +80,17 @@ test('[ROUND-6] a busy node hedges around a silent owner, and suspects it', () =
   expect(asked.every(isMet)).toBe(true);
 });
 
+test('[ROUND-3] a round that gives up on an owner also ends the wait of earlier rounds', () => {
+  const cluster = new Cluster(5);
+  const [busy, owner] = [cluster.host(0), cluster.host(1)];
+  load(cluster, [busy], 200);
+  owner.pause();
+  const missed = load(cluster, [busy], 100);
+  busy.feed({ type: 'message', from: owner.id, message: { type: 'ping', seq: 1 } });
+  load(cluster, [busy], ROUND_TRIP_WAIT_MS + 200);
+  expect(missed.filter(({ replies }) => replies.length === 0)).toEqual([]);
+});
+
 test('[ROUND-7] a busy node that leaves loses none of its puts', () => {
   const cluster = new Cluster(4);
   const leaver = cluster.host(0);

@@ -163,7 +163,11 @@ export class RoundGets implements CallOwner {
     for (const [owner, [get]] of this.#rounds.get(id) ?? []) {
       if (owner === this.#env.self || (this.#detector.heardAt(owner) ?? 0) > (get?.askedAt ?? 0)) continue;
       this.#env.silence.missed(owner);
-      this.#stopWaiting(id, owner);
+      // Earlier rounds still wait if the owner's last message came just after their questions.
+      for (const earlier of this.#rounds.keys()) {
+        this.#stopWaiting(earlier, owner);
+        if (earlier === id) break;
+      }
     }
   }
 
