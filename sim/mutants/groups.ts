@@ -26,8 +26,8 @@ const besideLockedPhones: readonly Change[] = [
   {
     name: 'locked phones: a round of gets leaves the keeper out',
     file: 'batching/round-gets.ts',
-    find: 'r > 0 ? [] : keptNodes.readers()',
-    replace: '[]',
+    find: 'if (lacksKeptNode) return this.#beginAlone(get);',
+    replace: '',
   },
 ];
 
