@@ -80,6 +80,10 @@ class Model {
     return of.filter((key) => !this.#open.has(key));
   }
 
+  hasOnlySeed(key: string): boolean {
+    return [...this.changes.keys()].findLast((edit) => edit.key === key)?.kind === 'seed';
+  }
+
   itemsOf(of: readonly string[]): Items {
     return Object.fromEntries(of.map((key) => [key, this.items[key]]));
   }
@@ -118,6 +122,11 @@ async function play(app: App, model: Model, program: readonly Burst[], afterCall
   return outcomes;
 }
 
+/** An edit waits only for its item's pause and the disk. */
+const editMs = 1000;
+/** An unedited seed is stored after its read, which waits so long for a silent tab (docs/LIMITS.md, "Silent tabs"). */
+const silentReadMs = 2000;
+
 test('a set, a seed and the edits after them show at once, and outlast a crash, without the network', async () => {
   const all = [...keys, unloaded];
   const property = fc.property(programsOf(all), connections('silent', 'offline'), async (program, connection) => {
@@ -126,7 +135,10 @@ test('a set, a seed and the edits after them show at once, and outlast a crash, 
     await play(device.app, model, program, () => {
       expect(device.app.shown(model.certain(all))).toEqual(model.itemsOf(model.certain(all)));
     });
-    await vi.advanceTimersByTimeAsync(1000);
+    await vi.advanceTimersByTimeAsync(editMs);
+    const edited = model.certain(all).filter((key) => !model.hasOnlySeed(key));
+    expect(device.onDisk(edited)).toEqual(model.itemsOf(edited));
+    await vi.advanceTimersByTimeAsync(silentReadMs - editMs);
     const reloaded = await device.reloadOffline();
     expect(reloaded.shown(model.certain(all))).toEqual(model.itemsOf(model.certain(all)));
     await device.end();
