@@ -182,6 +182,17 @@ test('[COLL-8] a patch needs an item, also when its turn comes', () => {
   expect([a.item, a.model.pending]).toEqual([undefined, 0]);
 });
 
+test("[COLL-8] an edit before the tab's own delete is not refused if another tab's edit keeps the item", () => {
+  const [a, b] = tabsWith(tea);
+  a.queue(patch({ done: true }));
+  a.queue(deletion);
+  a.hear(b.edit(patch({ title: 'rum' })));
+  const { puts, refused } = a.send();
+  expect(refused).toEqual([]);
+  expect(puts.flatMap((put) => a.model.stored(put, a.store(put))).sort()).toEqual(['delete', 'patch']);
+  expect([a.hear(b).item, a.model.pending]).toEqual([{ ...tea, title: 'rum' }, 0]);
+});
+
 test('the watch replaces an item of the copy, also by a state without writes', () => {
   const [a] = tabsWith(tea);
   a.watch(nothing);

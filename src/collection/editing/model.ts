@@ -79,7 +79,7 @@ interface Flight<Ticket> {
   /** Only of a delete without a context: whether it leaves this version. The others count as deleted while it reads the key. */
   readonly survivesDelete: ((text: string) => boolean) | undefined;
   readonly tickets: readonly Ticket[];
-  /** Later sets that change nothing. They share the put's receipt, and are queued if it fails. */
+  /** Edits that change nothing, such as a later, equal set. They share the put's receipt, and are queued if it fails. */
   readonly followers: Queued<Ticket>[];
   attempts: number;
   /** `saved`: the next put need not wait for its receipt, mostly because the watch has shown its effect. `overtaken`: such a put has left. */
@@ -382,8 +382,10 @@ export class CollectionModel<Ticket> {
     const { text, errors } = editing.writer.write(this.siblingsOf(id).filter(isReplaced), edits, now);
     const all = queue.map(({ ticket }) => ticket);
     const tickets = errors.size > 0 ? all.filter((_, at) => !errors.has(at)) : all;
-    const refused = errors.size > 0 ? refusedAmong(all, errors) : [];
-    this.#pending -= errors.size;
+    // A delete ends the earlier edits of its put, so these do not need the item.
+    const followers = deletes ? queue.filter((_, at) => errors.has(at)) : [];
+    const refused = errors.size > followers.length ? refusedAmong(all, errors) : [];
+    this.#pending -= refused.length;
     if (tickets.length === 0) this.#show(id);
     if (tickets.length === 0) return { puts: [], refused };
 
@@ -407,7 +409,7 @@ export class CollectionModel<Ticket> {
       replaces: stored?.dots ?? [],
       survivesDelete: isBlindDelete(put) ? editing.writer.fromNowOn() : undefined,
       tickets,
-      followers: [],
+      followers,
       attempts: 1,
       stage: 'sent',
     };
@@ -435,7 +437,7 @@ export class CollectionModel<Ticket> {
     return tickets;
   }
 
-  /** Takes back the edits of the put. `queued`: the sets that have counted on it, and now need a put of their own. */
+  /** Takes back the edits of the put. `queued`: the edits that have counted on it, and now need a put of their own. */
   failed(put: ItemPut): { failed: Ticket[]; queued: Ticket[] } {
     const flight = this.#flightOf(put);
     const { id } = flight.put;
