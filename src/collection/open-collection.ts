@@ -16,8 +16,8 @@ import type { CollectionStore } from './surroundings.ts';
  * Opens the items whose keys begin with `prefix`, as a list that follows all changes and works offline. The key of an item is the prefix
  * and its id. The store may have any codec. Its node holds the prefix from then on, as after `holdPrefix`. Resolves with the items
  * on that node's disk. If that disk fails, it resolves without them after 5 s, with the status `loading`. A device that has no
- * copy of the list first waits for the other nodes within reach: until the status is no longer `loading`. A store waits 1 s for all its lists.
- * A script without a folder waits for the room's items, or rejects with an UnreachableError.
+ * copy of the list first waits for the other nodes within reach: until the status is no longer `loading`, or for 1 s. While a list
+ * is later than that, further lists do not wait. A script without a folder waits for the room's items, or rejects with an UnreachableError.
  *
  * Rejects with a TypeError or KeyError for wrong arguments, such as a prefix that needs `allowOverlap`, with a ClosedError if the store is
  * closed, and with an OverloadedError if 64 of its collections are open.

@@ -26,8 +26,8 @@ import { KeyRecords } from './edge/key-records.ts';
 import { Unreadable } from './edge/unreadable.ts';
 import { type Attachments, createAttachments } from './extensions/attachments.ts';
 import { createFilePort } from './extensions/file-port.ts';
+import { PeerWaits } from './extensions/peer-waits.ts';
 import { createSnapshotPort } from './extensions/snapshot-port.ts';
-import { WaitBudget } from './extensions/wait-budget.ts';
 import { Flushes, flushMs } from './flushes.ts';
 import type { KeeperCare } from './keeper/keeper-care.ts';
 import { AlarmTimes } from './monitoring/alarm-times.ts';
@@ -67,7 +67,7 @@ export class StoreParts {
   readonly #alarmTimes: AlarmTimes;
   readonly #events: Events;
   readonly #flushes: Flushes;
-  readonly #peerWaits = new WaitBudget();
+  readonly #peerWaits = new PeerWaits();
   #holdsEventsBack = false;
 
   // enter-room.ts sets these, in this order.

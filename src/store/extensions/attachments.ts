@@ -29,7 +29,7 @@ export interface Leaving {
 interface FirstLoad {
   /** Whether this device has once loaded the prefix's keys ([HOLD-21]). It may become true a moment before a watch yields them. */
   hasCopyOf(prefix: string): boolean;
-  /** Resolves when `isDone` holds, when no other node can send keys, or when the store has waited so for `ms` in all. Rejects with a ClosedError. */
+  /** Resolves when `isDone` holds, when no other node can send keys, or after `ms`, and at once while an earlier wait is overdue. Rejects with a ClosedError. */
   awaitPeers(isDone: () => boolean, ms: number): Promise<void>;
 }
 

@@ -70,7 +70,7 @@ test('stores in memory load a list while a fake clock stands still', async () =>
   expect(todos.get('1')).toEqual(tea);
 });
 
-test('a store waits `firstLoadMs` in all, however many lists it opens', async () => {
+test('a store waits `firstLoadMs` in all for a silent peer, however many lists it opens', async () => {
   const store = await firstVisit(5000);
   const opened = vi.fn();
   const openAll = async () => {
@@ -82,4 +82,22 @@ test('a store waits `firstLoadMs` in all, however many lists it opens', async ()
   expect(opened).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(50);
   expect(opened).toHaveBeenCalled();
+});
+
+test('each list opens with its items while the peer answers, however many came before it', async () => {
+  const store = await firstVisit(300);
+  for (let list = 0; list < 10; list++) await (await within(openCollection(store, `list ${list}/`))).close();
+  expect(await within(openCollection(store, 'todo/').then((todos) => todos.snapshot().items.size))).toBe(50);
+});
+
+test.each(['open', 'closed'])('a store waits again once a late list has loaded, which is then %s', async (state) => {
+  const { store, other, line } = await slowPair(0, 1, { join: 'visit' });
+  await within((await todosOf(other)).set('1', tea));
+  line.backMs = 1500;
+  const late = await within(openCollection(store, 'late/'));
+  expect(late.snapshot().status).toBe('loading');
+  line.backMs = 100;
+  await until(() => late.snapshot().status === 'live');
+  if (state === 'closed') await within(late.close());
+  expect(await within(openCollection<Todo>(store, 'todo/').then((todos) => todos.get('1')))).toEqual(tea);
 });
