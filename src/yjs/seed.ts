@@ -1,6 +1,6 @@
 /** The initial content of a document ([YJS-13]). The invariant: a seed hides no plain value that a user has written. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { ContentType, Doc, encodeStateAsUpdateV2, getState, type ID, Item, type Transaction } from 'yjs';
+import { ContentType, Doc, encodeStateAsUpdateV2, getItem, getState, type ID, Item, type Transaction } from 'yjs';
 import { Copier } from './copier.ts';
 import { hasContent } from './excerpt.ts';
 import { deletes, type Extent, extentOfItem } from './extent.ts';
@@ -66,13 +66,21 @@ export function copyValuesBeatenBySeeds(
       const original = nearestBefore(winner, (item) => !isOfSeed(item));
       // A copy stands for its original against a further seed. Of two copies, only the originals tell which is the later.
       const beaten = [original, isCopy(winner) ? null : nearestBefore(winner, isCopy)].find(isJustBeaten);
-      if (!beaten || winner.id.client === clientOfCopy(beaten, winner.origin)) return [];
+      if (!beaten || buildsOn(doc, winner, beaten) || winner.id.client === clientOfCopy(beaten, winner.origin))
+        return [];
       const client = clientOfCopy(beaten, winner.lastId);
       if (getState(doc.store, client) > 0) return [];
       const copy = new Copier(transaction, client, client).copy(beaten, beaten.content.copy(), root, winner);
       return { copy: extentOfItem('+', copy), winner: extentOfItem('+', winner) };
     }),
   );
+}
+
+/** Whether the author of a value knew the earlier one. That author is a user, whose random client may be as small as a seed's. */
+function buildsOn({ store }: Doc, value: Item, earlier: Item): boolean {
+  let item = value;
+  while (item !== earlier && item.origin) item = getItem(store, item.origin);
+  return item === earlier;
 }
 
 function nearestBefore({ left }: Item, isWanted: (item: Item) => boolean): Item | null {

@@ -1,6 +1,6 @@
 /** The life of a document, and many documents in one store. */
 import { expect, test, vi } from 'vitest';
-import { type Doc, decodeUpdateV2, Text } from 'yjs';
+import { applyUpdateV2, type Doc, decodeUpdateV2, Text } from 'yjs';
 import { withBandwidth } from '../../../src/files/files.fixture.ts';
 import { exportRoom, importRoom, openCollection, openPresence, type Store } from '../../../src/index.ts';
 import {
@@ -117,6 +117,31 @@ test('[YJS-13] a value that a seed has beaten is written again once, however oft
     expect([doc.getMap('settings').get('title'), put.mock.calls.length]).toEqual(['Groceries', 1]);
   }
 });
+
+// One in 256 random client ids is as small as a seed's.
+test.each([[['new']], [['draft', 'new']]])(
+  '[YJS-13] a deleted value stays deleted if its successors %j have a small client id, and arrive before the deletion',
+  async (titles) => {
+    const [ben, cleo] = [newDoc(), Object.assign(newDoc(), { clientID: 5_000_000 })];
+    const updates: Uint8Array[] = [];
+    ben.on('updateV2', (update) => updates.push(update));
+    ben.getMap('settings').set('title', 'old');
+    ben.getMap('settings').delete('title');
+    for (const update of updates) applyUpdateV2(cleo, update);
+    const deletion = updates.splice(1);
+    cleo.on('updateV2', (update) => updates.push(update));
+    cleo.transact(() => {
+      for (const title of titles) cleo.getMap('settings').set('title', title);
+    });
+    const { a } = await ring(1);
+    const ada = await editorOf(a);
+    for (const [slot, update] of [...updates, ...deletion].entries()) {
+      await within(a.bytes.put(`yjs/notes/${slot}`, update));
+      await pass(100);
+    }
+    for (const { doc } of [ada, await editorOf(a)]) expect(doc.getMap('settings').get('title')).toBe('new');
+  },
+);
 
 test('[YJS-14] an open provider hears of a deletion, and only an edit brings the document back', async () => {
   const { a, b, disks } = await ring(2);
