@@ -201,7 +201,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   async putCopy(key: string, copy: KeyCopy, options: CopyOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
     const given = { ...this.#checkOptions('putCopy', options), ...ofBatchJob, isRestore: options[asRestore] };
-    return putWrites(key, copy, (value, write) => this.#parts.requests.write(key, value, write.deleted, given, write));
+    return putWrites(key, copy, (value, write, after) =>
+      this.#parts.requests.write(key, value, write.deleted, { ...given, after }, write),
+    );
   }
 
   async update(

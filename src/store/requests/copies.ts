@@ -42,18 +42,19 @@ function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Array, Cop
 
 /**
  * Makes the writes of a copy with `put`, and resolves with the receipt that holds for all. The last write waits for the others, since it
- * drops the versions that they replace.
+ * drops the versions that they replace. Each write begins within the call, so that `close()` waits for it.
  */
 export async function putWrites(
   key: string,
   copy: KeyCopy,
-  put: (value: Uint8Array, write: CopiedWrite) => Promise<Receipt>,
+  put: (value: Uint8Array, write: CopiedWrite, after?: Promise<unknown>) => Promise<Receipt>,
 ): Promise<Receipt> {
   const writes = writesOf(key, copy);
   const last = writes.pop();
   if (last === undefined) throw new Error('a copy has a write');
-  // A lone write begins within the call, so that it keeps its place among the caller's requests.
+  // A lone write leaves at once, so that it keeps its place among the caller's requests.
   if (writes.length === 0) return put(...last);
-  const receipts = [...(await Promise.all(writes.map((write) => put(...write)))), await put(...last)];
+  const others = Promise.all(writes.map((write) => put(...write)));
+  const receipts = (await Promise.all([others, put(...last, others)])).flat();
   return receipts.reduce((least, receipt) => (receipt.acks.length < least.acks.length ? receipt : least));
 }

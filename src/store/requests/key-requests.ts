@@ -40,6 +40,8 @@ type Options = Partial<Given<CallOptions>> & {
   readonly search?: Search;
   readonly writers?: readonly Actor[] | undefined;
   readonly isRestore?: boolean | undefined;
+  /** The write leaves when this has resolved, and fails if it rejects. */
+  readonly after?: Promise<unknown> | undefined;
 };
 
 /** How often `update` reads and writes while owners refuse it for the siblings of other tabs. */
@@ -189,6 +191,7 @@ export class KeyRequests {
       ...(isRestore && { isRestore }),
       ...(isPatient && { isPatient }),
     };
+    if (options.after) await options.after;
     // The core waits for the keeper alone ([KEEP-13]). A larger W also needs the tabs behind it.
     if (w > 2 && this.#awaitsKeeper(key)) await this.#keeperLink(signal);
     const send = () => this.#edge.request(request, signal, isBulk, this.#namerOf(request, number));

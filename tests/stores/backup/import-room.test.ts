@@ -194,6 +194,14 @@ describe('an import that ends between the siblings of a key', () => {
     await take(room, file);
     expect(await textsOf(room, 'list')).toEqual(['["rum"]', '["tea","milk"]']);
   });
+
+  test('[COPY-1] close() waits for all siblings of an earlier putCopy', async () => {
+    const [room, other] = [await newRoom(), await newRoom()];
+    for (const item of ['tea', 'rum']) await within(other.put('list', [item]));
+    const copying = room.putCopy('list', await within(other.getCopy('list')));
+    const [receipt] = await within(Promise.all([copying, room.close()]));
+    expect(receipt.quorum).toBe('met');
+  });
 });
 
 describe('a file of an earlier build', () => {
