@@ -94,7 +94,7 @@ test('[STO-30] [STO-45] on a full disk, a node shows its data, and refuses write
     code: 'storage',
     reason: 'full',
   });
-  await expect(store.delete('k', { context })).rejects.toThrow('no space left even for that');
+  await expect(store.delete('k', { context })).rejects.toThrow('no space left even for a delete');
   filling.mockRestore();
   await store.put('k', Uint8Array.of(3), { context });
   expect((await store.get('k')).values).toEqual([Uint8Array.of(3)]);
@@ -107,7 +107,7 @@ test('[STO-45] in an origin that is too full for a reserve, a delete fails as fu
   await using store = await openStore(options);
   await expect(store.delete('k')).rejects.toMatchObject({
     reason: 'full',
-    message: expect.stringContaining('outside of this room'),
+    message: expect.stringContaining('outside this room'),
   });
   await expect(store.put('more', Uint8Array.of(2))).rejects.toMatchObject({ reason: 'full' });
   expect((await store.get('k')).values).toEqual([Uint8Array.of(1)]);
