@@ -61,6 +61,11 @@ export class Compaction {
     if (!this.#hasWritten) this.#sweepSoon();
   }
 
+  /** The log has taken a result of its watch. */
+  took(): void {
+    if (!this.#isEnded) for (const late of this.#log.lateRewrites()) this.#run(late, () => this.#log.remove(late));
+  }
+
   /**
    * Frees the edits that have missed the document's deletion, if none of them can be read ([YJS-14]). They stay until the name has a new
    * text, since a restore makes them readable.
@@ -84,7 +89,7 @@ export class Compaction {
   }
 
   /** A write that fails loses nothing, and a later batch causes another. */
-  #run({ name }: Entry, write: () => Promise<void>): void {
+  #run({ name }: Pick<Entry, 'name'>, write: () => Promise<void>): void {
     if (this.#running.has(name)) return;
     const ended = (): boolean => this.#running.delete(name);
     this.#running.set(name, write().then(ended, ended));
@@ -135,7 +140,8 @@ export class Compaction {
     // A document of another copy of Yjs takes some text for deleted.
     if (this.#hasWritten)
       return rewritesOf(this.#log, entries, isOfOtherCopy(this.#doc) ? docOf(this.#log.updates()) : this.#doc);
-    // A put would outlast a concurrent deletion of the document. So a tab that has not edited only completes the edits of its own node.
+    // A tab that has not edited only completes the edits of its own node, and only those with a trailer. A deletion of the document by 2.0.0 may have
+    // seen the others, and its empty note would not stop their rewrite ([YJS-14]).
     const present = this.#room.isCurrent() ? entries.filter((entry) => !this.#log.isEarlier(entry)) : [];
     const own = this.#log.ownExtent();
     if (!present.some((entry) => hasDeleted(entry, own))) return [];

@@ -1,5 +1,6 @@
 import type { Store } from '../index.ts';
 import { prefixOf, watchDocument } from './names.ts';
+import { docOf } from './stored-document.ts';
 import { UpdateLog } from './update-log.ts';
 
 /**
@@ -18,7 +19,7 @@ export async function deleteDocument(
   const log = new UpdateLog(store.bytes, prefix, store.view().self.id);
   for await (const { changes, status } of watchDocument(store.bytes, prefix)) {
     log.take(changes);
-    if (status !== 'loading') return log.removeAll();
+    if (status !== 'loading') return log.removeAll(docOf(log.updates()));
   }
   throw store.closed.reason;
 }

@@ -8,6 +8,8 @@ export const limits = {
   documentBytes: 50_000_000,
   /** [BACK-14] Up to this size, the restore of a deleted document also stores the backup's own updates. */
   secondCopyBytes: 1_048_576,
+  /** [YJS-14] A longer note of a deletion is stored empty, so that it fits a value. */
+  noteBytes: 1_000_000,
   /** [YJS-2] A slot with an update of this length, or twice as much in all, takes no further batch. */
   slotBytes: 4096,
   /** [YJS-2] The series of slots. Each node writes to one of them. */

@@ -3,19 +3,21 @@
  * deleted content. One remnant stands for all parts, so each part can be replaced by itself ([YJS-3]).
  */
 
+import { trailerOf } from '../store/extensions/trailers.ts';
+
 /** A remnant ends with these bytes. Yjs ignores what follows an update. */
-const mark = new TextEncoder().encode('\0tabring remnant\0');
+const ending = new TextEncoder().encode('\0tabring remnant\0');
 
-export const asRemnant = (update: Uint8Array): Uint8Array => concatenated([update, mark]);
+export const asRemnant = (update: Uint8Array): Uint8Array => concatenated([update, ending]);
 
-const endsWithMark = (value: Uint8Array): boolean => mark.every((byte, at) => value.at(at - mark.length) === byte);
+const isRemnant = (value: Uint8Array): boolean => ending.every((byte, at) => value.at(at - ending.length) === byte);
 
-/** Cuts an update into parts of up to this length. No part looks like a remnant, whatever bytes the document has. */
+/** Cuts an update into parts of up to this length. No part looks like a remnant or has a trailer, whatever bytes the document has. */
 export function partsOf(update: Uint8Array, length: number): Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (let at = 0; at < update.length;) {
     const longest = update.subarray(at, at + length);
-    const part = endsWithMark(longest) ? longest.subarray(0, -1) : longest;
+    const part = isRemnant(longest) || trailerOf(longest) ? longest.subarray(0, -1) : longest;
     parts.push(part);
     at += part.length;
   }
@@ -24,8 +26,8 @@ export function partsOf(update: Uint8Array, length: number): Uint8Array[] {
 
 /** The updates of the remnants among these values, one of each length. */
 export function remnantsIn(values: readonly Uint8Array[]): Uint8Array[] {
-  const remnants = values.filter(endsWithMark);
-  return [...new Map(remnants.map((value) => [value.length, value.subarray(0, -mark.length)])).values()];
+  const remnants = values.filter(isRemnant);
+  return [...new Map(remnants.map((value) => [value.length, value.subarray(0, -ending.length)])).values()];
 }
 
 export function concatenated(parts: readonly Uint8Array[]): Uint8Array {

@@ -373,6 +373,7 @@ export class TabringProvider {
     this.#tellIfOutdated();
     if (this.#shared) this.#guarded(() => this.#conflicts.took(news));
     if (this.#shared && status !== 'loading' && !this.#hasOpened) this.#guarded(() => this.#opened());
+    this.#compaction.took();
     this.#batches.loaded();
     if (wasOnlyForUnchecked || this.#destroyed) this.#endWatch();
     if (this.#shared && !this.doc.isLoaded) this.#guarded(() => this.doc.emit('load', [this.doc]));

@@ -6,21 +6,38 @@
  *   5f0c…/extent        the extent of that update as JSON, by which a compaction knows that a leftover part is of no use
  *   deleted-1           the document was deleted once. Each such key begins a *generation*, which has slots of its own ([YJS-14])
  *
+ * Rewrites, and batches that delete content, are stored with a trailer (trailers.ts). An entry has its values without their trailers.
  * Other keys, such as `restored-…` in old rooms, are left alone.
  */
 
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
-import type { ByteStore, Context, KeyChange } from '../index.ts';
-import { contains, type Extent, extentOf, unionOf } from './extent.ts';
+import type { Doc } from 'yjs';
+import type { ByteStore, KeyChange } from '../index.ts';
+import {
+  generationBegunBy,
+  originOf,
+  type Trailer,
+  trailerOf,
+  withoutTrailer,
+  withTrailer,
+} from '../store/extensions/trailers.ts';
+import { type DeletionNote, decodeNote, encodeNote } from './deletion-note.ts';
+import { contains, type Extent, extentOf, rangesOf, unionOf } from './extent.ts';
 import { limits } from './limits.ts';
 import { asRemnant, concatenated, partsOf, remnantsIn } from './long-update.ts';
 import { groupedByStamps } from './restores/stamps.ts';
+
+/** A key that has a value. */
+interface StoredKey extends Readonly<KeyChange<Uint8Array>> {
+  readonly key: string;
+  readonly trailers: readonly (Trailer | undefined)[];
+}
 
 /** A slot, or all keys of one long update. */
 export interface Entry {
   readonly name: string;
   /** The extent comes last, so that it outlasts a removal that ends halfway. */
-  readonly keys: readonly (readonly [key: string, context: Context])[];
+  readonly keys: readonly StoredKey[];
   /** Empty if parts are missing. */
   readonly updates: readonly Uint8Array[];
   /** For each update, a name that is unique in the entry. */
@@ -35,9 +52,8 @@ export interface Entry {
 }
 
 interface Part {
-  readonly key: string;
+  readonly stored: StoredKey;
   readonly value: Uint8Array;
-  readonly context: Context;
 }
 
 /** The changes of the log after one result of the watch. */
@@ -51,15 +67,18 @@ export interface News {
 }
 
 const keyPattern = /^(?:(\d+)|([\da-f]{24})\/(?:extent|\d+-of-\d+))$/;
-const deletionPattern = /^deleted-(\d{1,6})$/;
 const slotsOfGeneration = 1e9;
 
 export class UpdateLog {
   readonly #store: ByteStore;
   readonly #prefix: string;
   /** The keys that have a value, by the name of their entry. */
-  readonly #keys = new Map<string, Map<string, KeyChange<Uint8Array>>>();
+  readonly #keys = new Map<string, Map<string, StoredKey>>();
   readonly #entries = new Map<string, Entry>();
+  /** The keys that no entry has, since they only repeat deleted updates, by the name that their entry would have. */
+  readonly #lateRewrites = new Map<string, StoredKey[]>();
+  /** By the generation that they begin. */
+  readonly #deletions = new Map<number, DeletionNote[]>();
   readonly #series: number;
   #generation = 0;
   /** Changes that have left their entry although the document was not deleted. Another entry may have them. */
@@ -82,6 +101,11 @@ export class UpdateLog {
     return this.entries().flatMap(({ updates }) => updates);
   }
 
+  /** The rewrites that have missed a deletion, and add nothing to the updates that it has removed ([YJS-14]). */
+  lateRewrites(): Pick<Entry, 'name' | 'keys'>[] {
+    return Array.from(this.#lateRewrites, ([name, keys]) => ({ name, keys }));
+  }
+
   /** How often the document was deleted. */
   get generation(): number {
     return this.#generation;
@@ -97,6 +121,7 @@ export class UpdateLog {
     this.#vanished = unionOf([this.#vanished, this.extent()]);
     this.#keys.clear();
     this.#entries.clear();
+    this.#lateRewrites.clear();
     return had;
   }
 
@@ -132,12 +157,21 @@ export class UpdateLog {
   #note(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): Set<string> {
     const names = new Set<string>();
     for (const [key, change] of changes) {
-      const [, generation = 0] = deletionPattern.exec(key.slice(this.#prefix.length)) ?? [];
-      this.#generation = Math.max(this.#generation, Number(generation));
+      const generation = generationBegunBy(key);
+      if (generation > 0 && key === this.#noteKey(generation)) {
+        this.#generation = Math.max(this.#generation, generation);
+        this.#deletions.set(
+          generation,
+          change.values.flatMap((value) => decodeNote(value) ?? []),
+        );
+        for (const name of this.#keys.keys()) names.add(name);
+      }
       const [, slot, name = slot] = keyPattern.exec(key.slice(this.#prefix.length)) ?? [];
       if (name === undefined) continue;
-      const keys = this.#keys.get(name) ?? new Map();
-      if (change.values.length > 0 || change.error) keys.set(key, change);
+      const keys = this.#keys.get(name) ?? new Map<string, StoredKey>();
+      const { values, error } = change;
+      if (values.length > 0 || error)
+        keys.set(key, { ...change, key, values: values.map(withoutTrailer), trailers: values.map(trailerOf) });
       else keys.delete(key);
       this.#keys.set(name, keys);
       names.add(name);
@@ -145,16 +179,22 @@ export class UpdateLog {
     return names;
   }
 
+  #noteKey(generation: number): string {
+    return `${this.#prefix}deleted-${generation}`;
+  }
+
   /** Whether the entry is a slot whose writer did not know of the last deletion. */
   isEarlier({ isSlot, name }: Entry): boolean {
     return isSlot && Number(name) < this.#generation * slotsOfGeneration;
   }
 
-  /** The changes in the slots of this node's series, in the present generation. */
+  /** The changes of the values with a trailer in this node's series of slots, in the present generation. */
   ownExtent(): Extent {
     const isOwn = ({ isSlot, name }: Entry): boolean =>
       isSlot && (Number(name) % slotsOfGeneration) % limits.series === this.#series;
-    return unionOf(extentsOf(this.entries().filter((entry) => isOwn(entry) && !this.isEarlier(entry))));
+    const own = this.entries().filter((entry) => isOwn(entry) && !this.isEarlier(entry) && entry.extent());
+    const keys = own.flatMap(({ keys }) => keys);
+    return unionOf(keys.flatMap(({ values, trailers }) => values.filter((_, at) => trailers[at]).map(extentOf)));
   }
 
   /** The changes that the present generation has. */
@@ -166,8 +206,10 @@ export class UpdateLog {
   async append(update: Uint8Array, slot = this.#openSlot(update)): Promise<Entry | undefined> {
     if (update.length > limits.partBytes) return void (await this.#writeParts(update));
     const write = { slot, update };
+    const deletes = rangesOf(extentOf(update), '-').length > 0;
+    const value = deletes ? withTrailer(update, { generation: this.#generation }) : update;
     this.#underWay.add(write);
-    await this.#store.put(this.#prefix + write.slot, update).finally(() => this.#underWay.delete(write));
+    await this.#store.put(this.#prefix + write.slot, value).finally(() => this.#underWay.delete(write));
     return this.#entries.get(write.slot);
   }
 
@@ -179,7 +221,7 @@ export class UpdateLog {
   /** Replaces the versions that a slot had, or each part of a long update. `update` must contain them. Concurrent versions stay. */
   async replace(entry: Entry, update: Uint8Array): Promise<void> {
     const value = entry.isSlot ? update : asRemnant(update);
-    await Promise.all(contentKeysOf(entry).map(([key, context]) => this.#store.put(key, value, { context })));
+    await this.replaceParts(contentKeysOf(entry).map((stored) => ({ stored, value })));
   }
 
   /** The keys of a long update that have other values than these parts. */
@@ -187,37 +229,55 @@ export class UpdateLog {
     return parts.flatMap((value, at) => {
       const key = partKey(this.#prefix + name, at, parts.length);
       const stored = this.#keys.get(name)?.get(key);
-      return stored?.values.some((each) => each.some((byte, index) => byte !== value[index]))
-        ? { key, value, context: stored.context }
-        : [];
+      return stored?.values.some((each) => each.some((byte, index) => byte !== value[index])) ? { stored, value } : [];
     });
   }
 
   async replaceParts(parts: readonly Part[]): Promise<void> {
-    await Promise.all(parts.map(({ key, value, context }) => this.#store.put(key, value, { context })));
+    await Promise.all(parts.map((part) => this.#rewrite(part)));
+  }
+
+  #rewrite({ stored: { key, context, dots, trailers }, value }: Part): Promise<unknown> {
+    // A restored value may arrive before the note of the deletion that it follows.
+    const generation = Math.max(this.#generation, generationOf(trailers));
+    return this.#store.put(key, withTrailer(value, { replaced: originOf(dots, trailers), generation }), { context });
   }
 
   /** Deletes the keys of an entry. */
-  async remove({ keys }: Pick<Entry, 'keys'>): Promise<void> {
-    await Promise.all(keys.map(([key, context]) => this.#store.delete(key, { context })));
+  async remove({ keys }: { readonly keys: readonly Pick<StoredKey, 'key' | 'context'>[] }): Promise<void> {
+    await Promise.all(keys.map(({ key, context }) => this.#store.delete(key, { context })));
   }
 
-  /** Deletes the document. All writes begin in one task, so that a tab that closes leaves no half of it. */
-  async removeAll(): Promise<void> {
-    if (this.#entries.size === 0) return;
-    const noted = this.#store.put(`${this.#prefix}deleted-${this.#generation + 1}`, new Uint8Array());
-    await Promise.all([noted, ...this.entries().map((entry) => this.remove(entry))]);
+  /** Deletes the document. `doc` has the log's updates. All writes begin in one task, so that a tab that closes leaves no half of it. */
+  async removeAll(doc: Doc): Promise<void> {
+    const entries = this.entries();
+    const long = entries.filter(({ isSlot, updates }) => !isSlot && updates.length > 0).map(({ name }) => name);
+    const noted = entries.length > 0 && this.#store.put(this.#noteKey(this.#generation + 1), encodeNote(doc, long));
+    await Promise.all([noted, ...[...entries, ...this.lateRewrites()].map((entry) => this.remove(entry))]);
+  }
+
+  #isLateRewrite(name: string, stored: StoredKey): boolean {
+    if (stored.error || !stored.trailers.every((trailer) => trailer?.replaced)) return false;
+    const known = generationOf(stored.trailers);
+    const missed = [...this.#deletions].flatMap(([generation, notes]) => (generation > known ? notes : []));
+    if (stored.key !== this.#prefix + name) return missed.some(({ longUpdates }) => longUpdates.includes(name));
+    const extent = missed.length > 0 ? slotEntry(name, stored).extent() : undefined;
+    return extent !== undefined && missed.some(({ changes }) => contains(changes, extent));
   }
 
   #renew(name: string): Entry | undefined {
-    const keys = this.#keys.get(name);
-    if (keys === undefined || keys.size === 0) {
-      this.#keys.delete(name);
+    const all = [...(this.#keys.get(name)?.values() ?? [])];
+    if (all.length === 0) this.#keys.delete(name);
+    const late = all.filter((stored) => this.#isLateRewrite(name, stored));
+    if (late.length > 0) this.#lateRewrites.set(name, late);
+    else this.#lateRewrites.delete(name);
+    const keys = new Map(all.filter((stored) => !late.includes(stored)).map((stored) => [stored.key, stored]));
+    if (keys.size === 0) {
       this.#entries.delete(name);
       return undefined;
     }
     const slot = keys.get(this.#prefix + name);
-    const entry = slot ? slotEntry(name, this.#prefix + name, slot) : longEntry(name, this.#prefix + name, keys);
+    const entry = slot ? slotEntry(name, slot) : longEntry(name, this.#prefix + name, keys);
     this.#entries.set(name, entry);
     return entry;
   }
@@ -242,7 +302,7 @@ export class UpdateLog {
     const extent = new TextEncoder().encode(JSON.stringify(extentOf(update)));
     if (extent.length <= 4 * limits.partBytes) values.unshift([`${base}/extent`, extent]);
     const outcomes = await Promise.allSettled(
-      values.map(async ([key, value]) => [key, (await this.#store.put(key, value)).context] as const),
+      values.map(async ([key, value]) => ({ key, context: (await this.#store.put(key, value)).context })),
     );
     const written = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
     const failed = outcomes.find((outcome) => outcome.status === 'rejected');
@@ -255,7 +315,10 @@ export class UpdateLog {
 export const bytesIn = (updates: readonly Uint8Array[]): number => updates.reduce((sum, { length }) => sum + length, 0);
 
 const contentKeysOf = ({ keys }: Pick<Entry, 'keys'>): Entry['keys'] =>
-  keys.filter(([key]) => !key.endsWith('/extent'));
+  keys.filter(({ key }) => !key.endsWith('/extent'));
+
+const generationOf = (trailers: StoredKey['trailers']): number =>
+  Math.max(0, ...trailers.map((trailer) => trailer?.generation ?? 0));
 
 /** The bytes that the entry would have after `replace`. */
 export const bytesAfter = (entry: Entry, update: Uint8Array): number =>
@@ -276,19 +339,19 @@ const partKey = (base: string, at: number, count: number): string => `${base}/${
 
 const randomName = (): string => bytesToHex(randomBytes(12));
 
-function slotEntry(name: string, key: string, { values, dots, context, error }: KeyChange<Uint8Array>): Entry {
+function slotEntry(name: string, stored: StoredKey): Entry {
+  const { values, dots, error } = stored;
   const extent = onDemand(() => (error ? undefined : unionOf(values.map(extentOf))));
-  return { name, keys: [[key, context]], updates: values, ids: dots, isSlot: true, bytes: bytesIn(values), extent };
+  return { name, keys: [stored], updates: values, ids: dots, isSlot: true, bytes: bytesIn(values), extent };
 }
 
-function longEntry(name: string, base: string, changes: ReadonlyMap<string, KeyChange<Uint8Array>>): Entry {
+function longEntry(name: string, base: string, changes: ReadonlyMap<string, StoredKey>): Entry {
   const extentKey = `${base}/extent`;
-  const isLast = (key: string): number => Number(key === extentKey);
-  const keys = [...changes].map(([key, { context }]) => [key, context] as const);
-  keys.sort(([a], [b]) => isLast(a) - isLast(b));
-  const count = Number(keys[0]?.[0].split('-of-').at(-1));
+  const isLast = ({ key }: StoredKey): number => Number(key === extentKey);
+  const keys = [...changes.values()].sort((a, b) => isLast(a) - isLast(b));
+  const count = Number(keys[0]?.key.split('-of-').at(-1));
   const parts = keys.flatMap((_, at) => changes.get(partKey(base, at, count))?.values[0] ?? []);
-  const values = contentKeysOf({ keys }).flatMap(([key]) => changes.get(key)?.values ?? []);
+  const values = contentKeysOf({ keys }).flatMap(({ values }) => values);
   const remnants = remnantsIn(values);
   const isWhole = remnants.length === 0 && parts.length === count;
   const updates = isWhole ? [concatenated(parts)] : remnants;

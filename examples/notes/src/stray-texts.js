@@ -35,10 +35,10 @@ export function followStrayTexts(store, list, changed) {
 
   async function watchDocuments() {
     for await (const { changes } of store.bytes.watchPrefix('yjs/', { hold: true })) {
-      for (const [key, { values }] of changes) {
+      for (const key of changes.keys()) {
         const id = key.split('/')[1].replace(/%25|%2F/g, decodeURIComponent);
-        // A deleted document leaves only an empty value.
-        if (id && (values.length === 0 || values.some(({ length }) => length > 0))) unread.add(id);
+        // A deleted document leaves only a note.
+        if (id && (strays.has(id) || !/\/deleted-\d+$/.test(key))) unread.add(id);
       }
       void readStrays();
     }

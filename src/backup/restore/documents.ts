@@ -6,6 +6,7 @@
  * update of the document.
  */
 import type { Store } from '../../api/api.ts';
+import { dotName } from '../../core/ids.ts';
 import {
   allDocuments,
   Documents,
@@ -13,6 +14,13 @@ import {
   documentOf,
   documentTools,
 } from '../../store/extensions/document-tools.ts';
+import {
+  generationBegunBy,
+  originOf,
+  trailerOf,
+  withoutTrailer,
+  withTrailer,
+} from '../../store/extensions/trailers.ts';
 import { isAmong } from '../room-file/changes.ts';
 import { hasUpdates } from '../room-file/document-parts.ts';
 import type { ParsedLine } from '../room-file/parse.ts';
@@ -37,6 +45,8 @@ export class SavedDocuments {
   readonly #damaged = new Set<string | undefined>();
   /** By prefix, the number of parts that the export has counted. */
   readonly #parts = new Map<string | undefined, number>();
+  /** By key, the origin of its versions, unless its line was edited. */
+  readonly #origins = new Map<string, string>();
   #lastKey = '';
 
   /** Takes each line of the backup. Returns whether it is a usable line of a document. */
@@ -48,7 +58,12 @@ export class SavedDocuments {
     if ('problem' in parsed) this.#damaged.add(prefix);
     if (parsed.parts) this.#parts.set(prefix, Math.max(parsed.parts, this.#parts.get(prefix) ?? 0));
     if (parsed.isLast || parsed.parts) this.#lastKey = '';
-    return 'content' in parsed && this.all.take(parsed.content.key, parsed.content.values);
+    if (!('content' in parsed)) return false;
+    const { key, values, history, isUntouched } = parsed.content;
+    if (!this.all.take(key, values)) return false;
+    const dots = history.live.map(({ dot }) => dotName(dot));
+    if (isUntouched) this.#origins.set(key, originOf(dots, values.map(trailerOf)));
+    return true;
   }
 
   /** The prefixes of all documents, including those that have only damaged lines. */
@@ -65,7 +80,7 @@ export class SavedDocuments {
     if (this.#damaged.has(prefix)) throw damaged();
     const present = await valuesInRoom(prefix, target);
     const tools = documentTools();
-    if (!tools) return compareWithoutYjs(saved, present, target);
+    if (!tools) return compareWithoutYjs(saved, this.#origins, present, target);
     for (const values of [saved, present]) await tools.prepare(prefix, values);
     const { state, isWhole, content, words, write } = tools.compare(prefix, saved, present);
     // The backup has all lines, but its room could not read some updates. Such content may fill a missing document, but replaces nothing.
@@ -80,15 +95,32 @@ export class SavedDocuments {
   }
 }
 
-function compareWithoutYjs(saved: DocumentValues, present: DocumentValues, { add }: DocumentTarget): Comparison {
-  const onlyIn = (one: DocumentValues, other: DocumentValues) =>
-    [...one].flatMap(([key, values]) =>
-      values
-        .filter((value) => hasUpdates(key) && !isAmong([value], other.get(key) ?? []))
-        .map((value) => ({ key, value })),
-    );
-  if (onlyIn(present, saved).length > 0) throw new Unrestorable('needs-yjs', needsYjs);
-  const lacking = onlyIn(saved, present);
+/** `origins`: by key, the origin of the backup's versions. A rewrite of just those versions is no edit ([YJS-3]). */
+function compareWithoutYjs(
+  saved: DocumentValues,
+  origins: ReadonlyMap<string, string>,
+  present: DocumentValues,
+  { add }: DocumentTarget,
+): Comparison {
+  const isRewrite = (key: string, value: Uint8Array): boolean =>
+    origins.has(key) && trailerOf(value)?.replaced === origins.get(key);
+  const hasValue = (values: readonly Uint8Array[], value: Uint8Array): boolean =>
+    isAmong([withoutTrailer(value)], values.map(withoutTrailer));
+  if (updatesIn(present).some(({ key, value }) => !isRewrite(key, value) && !hasValue(saved.get(key) ?? [], value)))
+    throw new Unrestorable('needs-yjs', needsYjs);
+
+  // If the document was deleted since the backup, providers may drop a rewrite whose trailer does not follow that deletion ([YJS-14]).
+  const generation = generationOf(present) > generationOf(saved) ? generationOf(present) : 0;
+  const isSafe = (value: Uint8Array): boolean => {
+    const trailer = trailerOf(value);
+    return !trailer?.replaced || trailer.generation >= generation;
+  };
+  const copyOf = (value: Uint8Array): Uint8Array =>
+    generation > 0 ? withTrailer(withoutTrailer(value), { ...trailerOf(value), generation }) : value;
+  const lacking = updatesIn(saved).filter(({ key, value }) => {
+    const values = present.get(key)?.filter(isSafe) ?? [];
+    return !values.some((each) => isRewrite(key, each)) && !hasValue(values, value);
+  });
   return {
     state: lacking.length > 0 ? 'missing' : 'present',
     content: [...saved.values()]
@@ -96,10 +128,15 @@ function compareWithoutYjs(saved: DocumentValues, present: DocumentValues, { add
       .map((value) => new TextDecoder().decode(value))
       .join(' '),
     async write() {
-      for (const { key, value } of lacking) await add(key, value);
+      for (const { key, value } of lacking) await add(key, copyOf(value));
     },
   };
 }
+
+const updatesIn = (document: DocumentValues) =>
+  [...document].flatMap(([key, values]) => (hasUpdates(key) ? values.map((value) => ({ key, value })) : []));
+
+const generationOf = (document: DocumentValues): number => Math.max(0, ...[...document.keys()].map(generationBegunBy));
 
 export async function valuesInRoom(prefix: string, { store, signal }: Omit<DocumentTarget, 'add'>) {
   const [stored, options] = [new Map<string, Uint8Array[]>(), signal && { signal }];

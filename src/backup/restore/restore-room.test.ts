@@ -26,9 +26,9 @@ import {
   restoreRoom,
 } from '../../index.ts';
 import { documentTools, provideDocumentTools } from '../../store/extensions/document-tools.ts';
-import { ring, until, within } from '../../store/store.fixture.ts';
+import { heal, isolate, ring, until, within } from '../../store/store.fixture.ts';
 import { MemoryHub } from '../../testing/index.ts';
-import { TabringProvider } from '../../yjs/index.ts';
+import { deleteDocument, TabringProvider } from '../../yjs/index.ts';
 
 type Card = { title: string; done?: boolean; tags?: string[]; likes?: number };
 
@@ -474,6 +474,58 @@ test('without Yjs, a wiped note is reported, and still comes back in a new room'
   for (const missing of [1, 0])
     expect(await restore(other, backup)).toMatchObject({ documents: { missing }, problems: [] });
   expect(`${other.text}`).toBe('Buy tea.');
+});
+
+async function shownBy(store: Parameters<typeof exportRoom>[0]): Promise<string> {
+  const { doc, whenSynced, destroy } = new TabringProvider(store, 'my/note', new Doc());
+  await within(whenSynced.then(destroy));
+  return `${doc.getText()}`;
+}
+
+test.each([
+  [20, 3],
+  [600_000, 3],
+  [600_000, 599_000],
+])('without Yjs, a sweep of %i characters is no edit, and loses no restored text', async (length, erased) => {
+  const ada = await alone();
+  const text = 'tea. '.repeat(length / 5);
+  await ada.write(text);
+  ada.text.delete(0, erased);
+  await within(ada.provider.flush());
+  const backup = await backupOf(ada);
+  await pass(10_000);
+  expect(await backupOf(ada)).not.toEqual(backup);
+  withoutYjs();
+  expect(await restore(ada, backup)).toMatchObject({ documents: { present: 1 }, problems: [] });
+
+  await within(deleteDocument(ada.store, 'my/note'));
+  for (const missing of [1, 0])
+    expect(await restore(ada, backup)).toMatchObject({ documents: { missing }, problems: [] });
+  ada.text.delete(0, 1);
+  await pass(20_000);
+  expect((await shownBy(ada.store)) === text.slice(erased + 1)).toBe(true);
+  expect((await restore(ada, backup)).problems).toMatchObject([{ reason: 'needs-yjs' }]);
+});
+
+test.each([0, 1])('without Yjs, a restore does not count on a sweep that has missed a deletion (%i)', async (at) => {
+  const { a, b, opened } = await ring(3);
+  const [ada, ben] = [new TabringProvider(a, 'my/note', new Doc()), new TabringProvider(b, 'my/note', new Doc())];
+  await within(ben.whenSynced.then(ben.destroy));
+  ada.doc.getText().insert(0, 'my tea');
+  await pass(10_000);
+  ada.doc.getText().delete(0, 3);
+  await pass(1000);
+  const backups = [await all(exportRoom(a))];
+  isolate(opened, b);
+  await within(deleteDocument(b, 'my/note'));
+  await pass(10_000);
+  await within(ada.destroy());
+  backups.push(await all(exportRoom(a)));
+  heal(opened);
+  await pass(10_000);
+  withoutYjs();
+  expect(await within(restoreRoom(a, backups[at] ?? []))).toMatchObject({ documents: { missing: 1 }, problems: [] });
+  expect(await shownBy(a)).toBe('tea');
 });
 
 test('an export names a file whose restore has not brought the chunks yet', async () => {

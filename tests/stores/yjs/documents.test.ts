@@ -152,7 +152,10 @@ test('[YJS-14] an open provider hears of a deletion, and only an edit brings the
   await within(deleteDocument(a, 'notes'));
   await pass(5000);
   await within(ben.provider.flush());
-  expect([deleted.mock.calls.length, ...disks.map(valueBytesOn)]).toEqual([1, 0, 0]);
+  const { values } = await within(a.bytes.get('yjs/notes/deleted-1'));
+  const noteBytes = values[0]?.length;
+  expect(noteBytes).toBeLessThan(20);
+  expect([deleted.mock.calls.length, ...disks.map(valueBytesOn)]).toEqual([1, noteBytes, noteBytes]);
   await ben.type('s');
   expect((await editorOf(a)).read()).toBe('teas');
 });

@@ -1,6 +1,8 @@
 /** Random histories of restores, with real providers. `SEEDS_FROM` and `SEEDS` choose the seeds, and any must pass. */
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs';
+import { hasUpdates } from '../../../src/backup/room-file/document-parts.ts';
 import { Random } from '../../../src/core/step/random.ts';
 import { clientIds } from '../../../src/yjs/client-ids.fixture.ts';
 import { limits } from '../../../src/yjs/limits.ts';
@@ -108,7 +110,7 @@ async function expectAgreement(first: Device, ...others: Device[]): Promise<void
   const plain = new Doc();
   applyAll(
     plain,
-    [...first.backup().values()].flat().filter(({ length }) => length > 0),
+    [...first.backup()].flatMap(([key, values]) => (hasUpdates(key) ? values : [])),
   );
   expect(jsonOf(plain), 'plain Yjs agrees').toBe(shownBy(first));
   for (const device of [...others, await first.reopened()])
