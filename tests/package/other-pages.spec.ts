@@ -185,7 +185,7 @@ test('the menu says what is wrong with a file', async ({ page }) => {
     [gzipSync(line), 'unpack it'],
     [Buffer.from('{\\rtf1 text}'), 'as plain text'],
     [Buffer.from('<!doctype html>'), 'download the file itself'],
-    [Buffer.from(line, 'latin1'), 'save it as UTF-8'],
+    [Buffer.from(line, 'latin1'), 'save the original as UTF-8'],
     [Buffer.from(line, 'utf16le'), 'unknown encoding'],
     [Buffer.from('%PDF-1.7'), 'is not a backup'],
   ] as const;
