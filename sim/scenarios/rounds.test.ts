@@ -186,6 +186,22 @@ test('[ROUND-3] if an owner is silent, the gets ask another one', () => {
   expect(cluster.mark('get-left-round')).toBeGreaterThan(0);
 });
 
+test('[ROUND-3] [REQ-4] a get that leaves its round does not wait for a silent owner again', () => {
+  const cluster = ring(3);
+  const reader = cluster.host(0);
+  putAll(cluster, reader);
+  cluster.wait(100);
+  for (const owner of cluster.except(reader)) owner.pause();
+  const asked: ReturnType<Cluster['beginGet']>[] = [];
+  // The first get ends when the owners turn silent. The latest gets are still in their rounds then.
+  while (!asked[0]?.replies.length) {
+    asked.push(...keys.slice(0, 4).map((key) => cluster.beginGet(reader, key)));
+    cluster.wait(40);
+  }
+  expect(cluster.mark('get-left-round')).toBe(asked.length);
+  for (const { replies } of asked) expect(replies).toMatchObject([{ outcome: { quorum: 'under', hasGivenUp: true } }]);
+});
+
 test('[ROUND-3] [GET-4] a round that lacks a version of the session does not meet the quorum', () => {
   const cluster = ring(3);
   putAll(cluster, cluster.host(1));

@@ -214,8 +214,11 @@ export class RoundGets implements CallOwner {
   }
 
   #beginAlone(get: RoundGet): void {
+    const { now, out, silence } = this.#env;
     get.isOver = true;
-    this.#env.out.mark('get-left-round');
-    this.#gets.request(get.client, get.request, Math.min(this.#env.now - get.askedAt, this.#longestMs));
+    out.mark('get-left-round');
+    const id = this.#gets.request(get.client, get.request, Math.min(now - get.askedAt, this.#longestMs));
+    // A round asks no silent owner. So this one has turned silent while the get waited, and gets no second wait ([REQ-4]).
+    if (get.readers.some((owner) => silence.isSilent(owner))) this.#gets.passSilent(id);
   }
 }

@@ -87,12 +87,12 @@ export class Gets implements CallOwner {
   }
 
   register(on: Handlers): void {
-    on.requests.handle('get', (request, { id }) => this.request(id, request));
+    on.requests.handle('get', (request, { id }) => void this.request(id, request));
     on.callers.set('get', this);
   }
 
-  /** `spentMs`: how much of its timeout the get has used in a round that did not answer it ([ROUND-3]). */
-  request(client: number, { key, r, session, writers, isPatient }: GetRequest, spentMs = 0): void {
+  /** Returns the get's id. `spentMs`: how much of its timeout the get has used in a round that did not answer it ([ROUND-3]). */
+  request(client: number, { key, r, session, writers, isPatient }: GetRequest, spentMs = 0): number {
     const env = this.#env;
     this.#budget.earn();
     const needed = Math.min(r || env.ring.r, env.reach.copies);
@@ -125,6 +125,7 @@ export class Gets implements CallOwner {
     this.#hedgeLater(get);
     this.#endIn(get, env.times.requestTimeout - spentMs);
     this.#settle(get);
+    return get.id;
   }
 
   /** The order in which nodes are asked: this node if it is an owner, the other owners, fallback nodes, and last the late nodes ([GET-3]). */
