@@ -22,6 +22,8 @@ export class App {
   readonly tab: Tab;
   readonly store: Store<string>;
   readonly list: Collection<Item>;
+  /** The documents whose providers have emitted `deleted`. */
+  readonly deletedTexts = new Set<string>();
   readonly #texts = new Map<string, TabringProvider>();
 
   static async open(device: Device, address: string, host: string, conditions: readonly Condition[]): Promise<App> {
@@ -47,8 +49,11 @@ export class App {
 
   /** A document stays open from its first use, until it is closed. */
   async provider(name: string): Promise<TabringProvider> {
-    const provider = this.#texts.get(name) ?? new TabringProvider(this.store, name, new Doc());
-    this.#texts.set(name, provider);
+    const provider = this.#texts.getOrInsertComputed(name, () => {
+      const opened = new TabringProvider(this.store, name, new Doc());
+      opened.on('deleted', () => this.deletedTexts.add(name));
+      return opened;
+    });
     await provider.doc.whenLoaded;
     return provider;
   }

@@ -128,3 +128,19 @@ test.each([
   const difference = { program: drawProgram(1), sequence, before: fact(had), after: fact(has), outcomes };
   expect(intended.some(({ covers }) => covers(difference))).toBe(false);
 });
+
+test.each([
+  { was: true, is: true, has: 'Ada [a o], Ben [o]', isExcused: true },
+  { was: true, is: false, has: 'Ada [a o], Ben [o]', isExcused: false },
+  { was: false, is: true, has: 'Ada [a o], Ben [o]', isExcused: false },
+  { was: true, is: true, has: 'Ada [o], Ben [a o]', isExcused: false },
+])('open documents may differ only in text that is deleted everywhere: %o', ({ was, is, has, isExcused }) => {
+  const calls = (['insert', 'deleteDocument'] as const).map(
+    (name) => ({ name, by: 'Ada', gapMs: 0, isAwaited: true }) as const,
+  );
+  const sequence: Sequence = { id: 0, kind: 'text', exists: true, isOwned: true, atMs: 0, calls };
+  const fact = (value: string, isDeleted: boolean) =>
+    ({ name: 'in the end', aspect: 'content', value, isDeleted }) as const;
+  const facts = { before: fact('[a o]', was), after: fact(has, is), outcomes: { before: [], after: [] } };
+  expect(intended.some(({ covers }) => covers({ program: drawProgram(1), sequence, ...facts }))).toBe(isExcused);
+});

@@ -48,6 +48,14 @@ function isGain({ sequence, before, after, outcomes }: Difference): boolean {
   return after.aspect === 'result' && outcomes.before.some(isFinal) && outcomes.after.some(isFinal);
 }
 
+/** Whether a text is deleted on all devices of both builds, and the deleting device's `Doc` has kept what it keeps in the release. */
+const differsOnlyInDeletedText = ({ sequence, before, after }: Difference): boolean =>
+  before.isDeleted === true &&
+  after.isDeleted === true &&
+  (sequence?.calls ?? []).some(
+    ({ name, by }) => name === 'deleteDocument' && `${after.value}`.includes(`${by} ${before.value}`),
+  );
+
 /**
  * Shortcuts and waits that this build has deleted. They moved the time of all later events, and an excuse for that would hide real differences.
  * So the release plays without them.
@@ -76,6 +84,11 @@ export const intended: readonly Intended[] = [
   {
     changelog: 'Gets and puts that come together share',
     covers: (difference) => difference.sequence?.kind === 'key' && isGain(difference),
+  },
+  {
+    // A stalled peer commits an edit together with the deletion that follows it, so its `Doc` never shows that edit.
+    changelog: 'Gets and puts that come together share',
+    covers: differsOnlyInDeletedText,
   },
   {
     // The programs' prefixes have no slash. Such a watch is live only when it has caught up with the writes of all other keys.

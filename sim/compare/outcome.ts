@@ -12,6 +12,8 @@ export interface Fact {
   readonly aspect: Aspect;
   /** A time in ms, or traffic in bytes a second. All other facts are text. */
   readonly value: string | number;
+  /** For content: each device has been told of the text's deletion, and stores none of it. The value is what the open `Doc`s have kept. */
+  readonly isDeleted?: boolean;
 }
 
 export interface Run {

@@ -151,8 +151,16 @@ export class Play {
       const contents = await Promise.all(apps.map((app) => this.#read(app, subject)));
       const each = apps.map(({ tab }, at) => `${tab.name} ${contents[at]}`);
       const value = new Set(contents).size === 1 ? `${contents[0]}` : each.toSorted().join(', ');
-      this.facts.push({ sequence: id, aspect: 'content', name: 'in the end', value });
+      return { id, subject, value };
     });
-    await Promise.all(reads);
+    for (const { id, subject, value } of await Promise.all(reads)) {
+      const isDeleted = (await Promise.all(apps.map((app) => this.#isDeleted(app, subject)))).every(Boolean);
+      this.facts.push({ sequence: id, aspect: 'content', name: 'in the end', value, isDeleted });
+    }
+  }
+
+  async #isDeleted(app: App, subject: Subject): Promise<boolean> {
+    const asking = app.tab.do(async () => subject.isDeleted?.(app));
+    return (await within(times.mostForCall, asking)) === true;
   }
 }

@@ -19,6 +19,8 @@ export interface Subject {
   /** Does what a page does that shows the subject. */
   show?(app: App): Promise<unknown>;
   read(app: App): Promise<string>;
+  /** Whether the page was told of a deletion, and finds nothing when it opens the subject again. */
+  isDeleted?(app: App): Promise<boolean>;
   readonly calls: Partial<Calls<Kind>>;
 }
 
@@ -197,6 +199,13 @@ function text(name: string): Subject {
       const { synced, doc } = await app.provider(name);
       // The order of concurrent insertions is chance.
       return sorted([...doc.getText().toString()]) + (synced ? '' : ', not synced');
+    },
+    async isDeleted(app) {
+      if (!app.deletedTexts.has(name)) return false;
+      await app.closeProvider(name);
+      const { whenSynced, doc } = await app.provider(name);
+      await whenSynced;
+      return doc.store.clients.size === 0;
     },
   };
 }
