@@ -45,7 +45,7 @@ export interface EditOptions<Input> {
 export interface SetOptions<T> {
   /**
    * The item from which the new one was made, such as the one that a form was filled with ([COLL-49]). Only fields that differ from it are
-   * written. If another tab has changed such a field since, its value stays as a conflict. What you have saved is the next base.
+   * written. If another tab has changed such a field since, its value stays as a conflict. The saved item is the next base.
    */
   base?: T | undefined;
 }

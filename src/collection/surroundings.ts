@@ -1,4 +1,4 @@
-/** What a collection needs of its store and its page beside requests: a warning before they close. */
+/** Warns a collection before its store or its page closes. */
 import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';

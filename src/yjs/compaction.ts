@@ -32,7 +32,7 @@ export class Compaction {
   /** Whether this tab has deleted something since its last sweep, or has not swept yet. */
   #isSweepDue = true;
   #hasWritten = false;
-  /** What the last sweep has put. */
+  /** The result of the last sweep. */
   #sweptBytes = 0;
 
   constructor(log: UpdateLog, doc: Doc, room: Room) {

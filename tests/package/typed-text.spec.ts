@@ -1,4 +1,4 @@
-/** What becomes of typed text in the templates: after a reload, a write that fails, and another device's edit or delete. */
+/** The templates keep typed text through a reload, a write that fails, and another device's edit or delete. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { breakableDisks } from '../../e2e/support/faults/disks.ts';
 import type { TabRing } from '../../src/testing/playwright.ts';

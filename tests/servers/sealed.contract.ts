@@ -1,4 +1,4 @@
-/** What a keeper learns of a sealed room, and what a revoked invitation can read with the keeper's help, on any host. */
+/** Checks on any host how much a keeper learns of a sealed room, and how much a revoked invitation can read with the keeper's help. */
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -36,7 +36,7 @@ const countersSchema = v.object({
   steps: v.optional(v.array(stepsSchema)),
   gaps: v.optional(v.array(gapsSchema)),
 });
-/** What all formats have alike (seen.ts). */
+/** The parts that all formats share (seen.ts). */
 export const seenSchema = v.object({
   seen: v.array(stampSchema),
   horizons: v.optional(v.array(stampSchema)),

@@ -21,7 +21,7 @@ export interface Plan<T> {
   readonly valid?: { readonly fields: Fields; readonly item: T };
 }
 
-/** What the last check has found out about invalid fields. */
+/** The last check's findings about invalid fields. */
 interface Invalid {
   readonly error: InvalidItemError;
   readonly siblings: readonly string[];

@@ -6,7 +6,7 @@ export interface RecordedItem {
   /** What 2.0.0 shows without `migrate`. */
   readonly item?: Fields;
   readonly conflicts: Fields;
-  /** What it shows with `recordedMigrate`. */
+  /** The item that it shows with `recordedMigrate`. */
   readonly upgraded?: Fields;
 }
 

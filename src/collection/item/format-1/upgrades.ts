@@ -90,7 +90,7 @@ export function withRecordsApplied(item: Item, run: Run, stamp: Stamp): Item {
   return applied;
 }
 
-/** What this `migrate` makes of the retired fields that the record's upgrade has made nothing of, as when it was mended since. */
+/** The result of this `migrate` for the retired fields that the record's upgrade has ignored, as when `migrate` was fixed since. */
 function missedBy(record: UpgradeRecord, shared: Fields, run: Run): Fields {
   const old = { ...shared, ...record.retired };
   const upgraded = run(old);
