@@ -303,7 +303,8 @@ export class Driver {
     const { requests } = this;
     requests.check(all.reduce((sum, { request }) => sum + bytesOfRequest(request), 0));
     const isShort = !isBulk && all.every(({ request }) => isBatchable(request) && !isLongPut(request));
-    const mayWait = isShort && this.#load.asked(this.deadlines.now(), requests.size);
+    const mayWait =
+      isShort && this.#load.asked(this.deadlines.now(), requests.size, requests.size >= requests.window.limit);
     const ids = all.map((asked, at) => {
       const id = requests.add(asked, isBulk);
       this.#inputs.feed({

@@ -47,6 +47,17 @@ test.each([1, 2, 32, 500])('[ROUND-4] %i clients that each await their reply nev
   expect(waits).not.toContain(true);
 });
 
+test('[ROUND-4] a node with a backlog is busy, although its stalls gather requests into long bursts', () => {
+  const load = new ClientLoad();
+  const waits: boolean[] = [];
+  for (let now = 0; now < 5000; now += 500) {
+    for (let at = 0; at < 60; at++) load.replied();
+    load.stepped(now);
+    for (let at = 0; at < 60; at++) waits.push(load.asked(now, 200, true));
+  }
+  expect(waits.slice(300)).not.toContain(false);
+});
+
 test('[ROUND-4] a window that is refilled in large bursts does not wait', () => {
   const load = new ClientLoad();
   const waits: boolean[] = [];

@@ -54,8 +54,11 @@ export class ClientLoad {
   /** The number of replies that may still cause a request. */
   #followUps = 0;
 
-  /** A client makes a request while `underWay` others have no reply yet. Returns whether the request may wait. */
-  asked(now: number, underWay: number): boolean {
+  /**
+   * A client makes a request while `underWay` others have no reply yet. Returns whether the request may wait.
+   * `hasBacklog`: requests wait for the window. The node's stalls then make requests look like follow-ups and long bursts, so those count too.
+   */
+  asked(now: number, underWay: number, hasBacklog = false): boolean {
     const pauseMs = now - this.#askedAt;
     this.#askedAt = now;
     const drainedMs = underWay > 0 ? Math.min(pauseMs, STALL_MS) : pauseMs;
@@ -67,8 +70,8 @@ export class ClientLoad {
     const isFollowUp = this.#followUps > 0;
     if (isFollowUp) this.#followUps -= 1;
     if (underWay === 0) return false;
-    if (!isFollowUp) this.#count();
-    return this.#level >= BUSY_LEVEL && this.#burstLength <= BURST.longest;
+    if (hasBacklog || !isFollowUp) this.#count(hasBacklog);
+    return this.#level >= BUSY_LEVEL && (hasBacklog || this.#burstLength <= BURST.longest);
   }
 
   /** A client gets a reply. */
@@ -89,9 +92,9 @@ export class ClientLoad {
     this.#followUps = 0;
   }
 
-  #count(): void {
+  #count(hasBacklog: boolean): void {
     this.#burstLength += 1;
     if (this.#burstLength <= BURST.counted) this.#level = Math.min(MOST_LEVEL, this.#level + 1);
-    if (this.#burstLength === BURST.longest) this.#level = Math.max(0, this.#level - BURST.counted);
+    if (!hasBacklog && this.#burstLength === BURST.longest) this.#level = Math.max(0, this.#level - BURST.counted);
   }
 }

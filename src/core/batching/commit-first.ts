@@ -116,7 +116,7 @@ export class CommitFirst implements PutSender {
    * Whether the put is committed here first. A put with a given `dot` (a `putCopy`, which repeats a write) is not, since
    * the owners may drop it, or store it under another dot ([REAP-5]).
    */
-  #comesFirst(request: PutRequest, { mayAbort }: Asking): boolean {
+  #comesFirst(request: PutRequest, { mayAbort, mayWait }: Asking): boolean {
     const { env, window } = this.#parts;
     const { key, dot } = request;
     if (dot !== undefined || env.leaves) return false;
@@ -124,7 +124,9 @@ export class CommitFirst implements PutSender {
     // A plain put must not pass an earlier request of its key, and stays abortable while it waits if its client has asked for that.
     if (mayAbort || !window.isFullFor(request) || window.hasKey(key)) return false;
     // A node without links, as at the end of its page, is the only place for a put.
-    return env.storing.isOwner(env.self, key) || env.reach.linked().length === 0;
+    if (env.reach.linked().length === 0) return true;
+    // A busy node commits in rounds. A commit for each put would deepen its overload.
+    return !mayWait && env.storing.isOwner(env.self, key);
   }
 
   #open(key: string): OpenKey {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { COMMIT_MS, Pace } from './pace.ts';
+import { COMMIT_MS, Pace, ROUND_TRIP_WAIT_MS } from './pace.ts';
 
 /** That of a saturated machine with four peers. */
 const PAUSE_MS = 60;
@@ -37,4 +37,16 @@ test.each([
   pausesAfter([ms], pace);
   const turnsAt = (now: number) => Array.from({ length: 12 }, () => pace.takesTurn('job', now)).filter(Boolean).length;
   expect([turnsAt(0), turnsAt(5000)]).toEqual([taken, 12]);
+});
+
+test('[ROUND-6] the patience for owners follows the slowest recent answer', () => {
+  const pace = new Pace();
+  pace.answered(100, 0);
+  const usual = pace.patienceMs(100);
+  pace.answered(1000, 0);
+  expect([usual, pace.patienceMs(1000), pace.patienceMs(10_000)]).toEqual([
+    ROUND_TRIP_WAIT_MS,
+    2000,
+    ROUND_TRIP_WAIT_MS,
+  ]);
 });

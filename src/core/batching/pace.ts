@@ -1,7 +1,7 @@
 /**
  * Measures how strained a busy node's machine is, by the latency of its rounds' commits. The strain decides how long the node pauses between
  * rounds ([ROUND-5]), and how far its background work yields to clients (P§6.5, [OVR-6]). So a machine with time to spare hardly waits, and an
- * overloaded one makes fewer frames and commits.
+ * overloaded one makes fewer frames and commits. The latency of the rounds' answers decides how long the node waits for owners ([ROUND-6]).
  */
 
 /** The pause of a saturated machine, in ms. It grows with the peers, since a round costs a frame for each. */
@@ -24,6 +24,9 @@ const AVERAGE = {
   validMs: 1000,
 };
 
+/** An owner is late after this multiple of the slowest recent answer to a round. Such an answer counts half as much after each `halfLifeMs`. */
+const SLOWEST = { factor: 2, halfLifeMs: 2000 };
+
 /** In ms: how long the node counts as busy after a round. It outlasts the stalls of an overloaded tab, which take over a second. */
 const BUSY_MS = 3000;
 
@@ -43,6 +46,7 @@ export class Pace {
   #average = { ms: 0, at: Number.NEGATIVE_INFINITY };
   /** The time of a commit, as of the last round. */
   #commitMs = 0;
+  #slowest = { ms: 0, at: 0 };
   /** For each background job, the turns that it has skipped in a row. */
   readonly #skipped = new Map<string, number>();
 
@@ -57,6 +61,20 @@ export class Pace {
     const fullMs = Math.min(PAUSE.mostMs, PAUSE.leastMs + PAUSE.perPeerMs * peers);
     this.nextAt = now + Math.max(Math.round(fullMs * strainOf(this.#commitMs)), ms);
     this.busyUntil = now + BUSY_MS;
+  }
+
+  /** An owner has answered a round that was sent at `sentAt`. */
+  answered(now: number, sentAt: number): void {
+    if (now - sentAt > this.#slowestMs(now)) this.#slowest = { ms: now - sentAt, at: now };
+  }
+
+  /** How long a busy node waits for an owner's answer. In an overload all answers are slow, and requests that go alone would add to it. */
+  patienceMs(now: number): number {
+    return Math.max(ROUND_TRIP_WAIT_MS, SLOWEST.factor * this.#slowestMs(now));
+  }
+
+  #slowestMs(now: number): number {
+    return this.#slowest.ms * 2 ** ((this.#slowest.at - now) / SLOWEST.halfLifeMs);
   }
 
   /** The timer of a background job has fired. Returns whether the job takes this turn. */

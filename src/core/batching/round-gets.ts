@@ -25,7 +25,7 @@ import type { Told } from '../message.ts';
 import type { RoundPart } from '../messages/round-message.ts';
 import type { CallOwner } from '../step/calls.ts';
 import type { Handlers } from '../step/handlers.ts';
-import { ROUND_TRIP_WAIT_MS } from './pace.ts';
+import type { Pace } from './pace.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'inventory' | 'pacing' | 'keptNodes'>;
 
@@ -36,6 +36,8 @@ export interface RoundGet {
   readonly readers: readonly NodeId[];
   readonly answers: Answers;
   readonly askedAt: number;
+  /** Whether the get waits for late owners: in a batch job, whose answers take longer ([REQ-6]), and on a busy node. */
+  isPatient: boolean;
   /** Whether the get has its reply, or goes on alone. */
   isOver: boolean;
 }
@@ -49,9 +51,11 @@ export class RoundGets implements CallOwner {
   readonly #writer: Writer;
   readonly #replica: Replica;
   readonly #detector: Pick<Detector, 'heardAt'>;
+  readonly #pace: Pace;
   readonly #rounds = new Map<number, Round>();
 
-  constructor(env: Env, gets: Gets, writer: Writer, replica: Replica, detector: Pick<Detector, 'heardAt'>) {
+  constructor(env: Env, gets: Gets, writer: Writer, replica: Replica, detector: Pick<Detector, 'heardAt'>, pace: Pace) {
+    this.#pace = pace;
     this.#detector = detector;
     this.#env = env;
     this.#gets = gets;
@@ -67,7 +71,15 @@ export class RoundGets implements CallOwner {
   prepare(client: number, request: GetRequest): RoundGet | undefined {
     const readers = this.#readersOf(request);
     if (readers === undefined) return undefined;
-    return { client, request, readers, answers: new Answers(request.session), askedAt: this.#env.now, isOver: false };
+    return {
+      client,
+      request,
+      readers,
+      answers: new Answers(request.session),
+      askedAt: this.#env.now,
+      isPatient: request.isPatient === true,
+      isOver: false,
+    };
   }
 
   /**
@@ -99,6 +111,7 @@ export class RoundGets implements CallOwner {
     const { calls, out, timers, now, times, limits, reach } = this.#env;
     const round: Round = new Map();
     for (const get of gets) {
+      get.isPatient ||= mayWait;
       for (const reader of get.readers) {
         const share = round.get(reader);
         if (share) share.push(get);
@@ -112,7 +125,7 @@ export class RoundGets implements CallOwner {
     // The size of the answers is not known yet. So the deadline assumes a full message for a full round, and proportionally less for fewer keys.
     const lateMs = roundTripMs + lateAfter((gets.length / limits.pageKeys) * limits.pageBytes, times);
     // The wait for an owner's round makes no owner late ([ROUND-6]).
-    if (mayWait) timers.at(now + ROUND_TRIP_WAIT_MS, { kind: 'hedge', of: 'round-get', id });
+    if (mayWait) timers.at(now + this.#pace.patienceMs(now), { kind: 'hedge', of: 'round-get', id });
     else checkLater(this.#env, 'round-get', id);
     timers.at(now + (mayWait ? this.#longestMs : Math.min(lateMs, this.#longestMs)), {
       kind: 'end',
@@ -138,6 +151,7 @@ export class RoundGets implements CallOwner {
   heard(from: NodeId, { id, first, states }: RoundPart<'answers'>): void {
     const share = this.#rounds.get(id)?.get(from);
     if (share === undefined) return;
+    this.#pace.answered(this.#env.now, share[0]?.askedAt ?? this.#env.now);
     for (const [at, state] of states.entries()) {
       const get = share[first + at];
       if (get && !get.isOver) this.#add(get, from, state);
@@ -149,11 +163,10 @@ export class RoundGets implements CallOwner {
     this.#stopWaiting(id, peer);
   }
 
-  /** A get does not wait for a late owner, unless it is part of a batch job, whose answers take longer ([REQ-6]). */
   passSilent(id: number): void {
     const { silence } = this.#env;
     for (const [owner, share] of this.#rounds.get(id) ?? []) {
-      const isPatient = share.every(({ request }) => request.isPatient);
+      const isPatient = share.every((get) => get.isPatient);
       if (isPatient ? silence.isSilent(owner) : silence.isLate(owner)) this.#stopWaiting(id, owner);
     }
   }

@@ -18,7 +18,7 @@ import type { NodeId } from '../ids.ts';
 import type { RoundPart } from '../messages/round-message.ts';
 import type { CallOwner } from '../step/calls.ts';
 import type { Handlers } from '../step/handlers.ts';
-import { ROUND_TRIP_WAIT_MS } from './pace.ts';
+import type { Pace } from './pace.ts';
 
 type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'unsynced' | 'routes'>;
 
@@ -30,6 +30,7 @@ export interface RoundPut extends SentPut {
 }
 
 interface Round {
+  readonly sentAt: number;
   readonly puts: readonly RoundPut[];
   /** The puts of each owner that has yet to ack. */
   readonly shares: Map<NodeId, RoundPut[]>;
@@ -38,9 +39,11 @@ interface Round {
 export class RoundPuts implements CallOwner {
   readonly #env: Env;
   readonly #puts: Puts;
+  readonly #pace: Pace;
   readonly #rounds = new Map<number, Round>();
 
-  constructor(env: Env, puts: Puts) {
+  constructor(env: Env, puts: Puts, pace: Pace) {
+    this.#pace = pace;
     this.#env = env;
     this.#puts = puts;
   }
@@ -62,9 +65,9 @@ export class RoundPuts implements CallOwner {
     const { primaries } = preference;
     const needed = Math.min(w || env.ring.w, env.reach.copies);
     // The hub passes on single puts to other tabs, but no rounds. Such a put goes alone, so that a phone uploads it only once ([GROUP-4]).
-    const isWell = (node: NodeId): boolean =>
-      env.reach.isUsableDirectly(node) && !env.silence.isSilent(node) && !env.routes.goesThroughHub(key, node);
-    if (Math.min(primaries.length, env.ring.n) < needed || !primaries.every(isWell)) return undefined;
+    const isDirect = (node: NodeId): boolean =>
+      env.reach.isUsableDirectly(node) && !env.routes.goesThroughHub(key, node);
+    if (!primaries.every(isDirect) || !this.#hasQuorum(primaries, needed)) return undefined;
     return {
       client,
       key,
@@ -77,6 +80,12 @@ export class RoundPuts implements CallOwner {
       isReplied: false,
       alone: undefined,
     };
+  }
+
+  /** Whether W of the first N owners are not silent. */
+  #hasQuorum(primaries: readonly NodeId[], needed: number): boolean {
+    const { ring, silence } = this.#env;
+    return primaries.filter((node, at) => at < ring.n && !silence.isSilent(node)).length >= needed;
   }
 
   /** Returns each owner's part of the round's message. `mayWait`: the owners may leave it to their next rounds. */
@@ -95,11 +104,12 @@ export class RoundPuts implements CallOwner {
       }
     }
     const id = calls.begin('round-put', ...shares.keys());
-    this.#rounds.set(id, { puts, shares });
+    this.#rounds.set(id, { sentAt: now, puts, shares });
     out.mark('put-round');
     // The wait for an owner's round makes no owner late ([ROUND-6]).
     if (!mayWait) checkLater(this.#env, 'round-put', id);
-    const lateAt = now + lateAfter(bytes, times) + (mayWait ? ROUND_TRIP_WAIT_MS : 0);
+    const lateAt =
+      now + lateAfter(bytes, times) + (mayWait ? Math.min(this.#pace.patienceMs(now), times.requestTimeout / 2) : 0);
     timers.at(lateAt, { kind: 'hedge', of: 'round-put', id });
     timers.at(now + times.requestTimeout, { kind: 'end', of: 'round-put', id });
     for (const [owner, share] of shares) {
@@ -119,6 +129,7 @@ export class RoundPuts implements CallOwner {
     const round = this.#rounds.get(id);
     const share = round?.shares.get(from);
     if (round === undefined || share === undefined) return;
+    this.#pace.answered(this.#env.now, round.sentAt);
     round.shares.delete(from);
     this.#env.calls.answered(id, from);
     for (const put of share.slice(0, count)) this.#stored(put, from);
@@ -158,11 +169,12 @@ export class RoundPuts implements CallOwner {
     for (const put of this.#rounds.get(id)?.shares.get(peer) ?? []) this.#puts.suspected(peer, this.#alone(put));
   }
 
-  /** If an owner is silent, the puts can do without it (checks.ts). */
+  /** The puts that need the ack of a silent owner go on alone, and do without it (checks.ts). */
   passSilent(id: number): void {
-    const { calls, silence } = this.#env;
-    if (!calls.awaited(id).some((owner) => silence.isSilent(owner))) return;
-    for (const put of this.#unfinished(id)) this.#puts.passSilent(put);
+    for (const put of this.#rounds.get(id)?.puts ?? []) {
+      const isStuck = !put.isReplied && !this.#hasQuorum(put.preference.primaries, put.needed);
+      if (isStuck || put.alone !== undefined) this.#puts.passSilent(this.#alone(put));
+    }
   }
 
   /** Owners are late, so the puts ask fallback nodes. */

@@ -142,8 +142,8 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
   const pace = new Pace();
   const mail = new Mail(env);
   const inbox = new Inbox({ env, replica, loader, answers, entrance, mail });
-  const roundPuts = new RoundPuts(env, puts);
-  const roundGets = new RoundGets(env, gets, writer, replica, dynamo.detector);
+  const roundPuts = new RoundPuts(env, puts, pace);
+  const roundGets = new RoundGets(env, gets, writer, replica, dynamo.detector, pace);
   const commitFirst: CommitFirst = new CommitFirst({
     env,
     replica,
