@@ -27,10 +27,13 @@ const budgets = {
   tight: { records: 1, rows: 200 },
 };
 
+/** While commits come, a step takes this many records for each that they append: just enough to end before the next compaction is due. */
+const BUSY_RECORDS = { perAppended: 5, least: 2 };
+
 /**
- * Paces all work on the log. `step` does the first of the items that it gets, and resolves with their number. A step gets the usual budget
- * for each full record that commits have appended during the step before. So small commits wait for short steps, however many they are,
- * and large ones cannot outrun the work. While commits come, the work yields to them after each step ([OVR-6]).
+ * Paces all work on the log. `step` does the first of the items that it gets, and resolves with their number. While commits come, the work
+ * yields to them after each step ([OVR-6]), and its steps follow their size. So small commits wait for short steps, however many they are,
+ * and large ones cannot outrun the work.
  */
 async function inSteps<T>(
   log: Log,
@@ -39,15 +42,16 @@ async function inSteps<T>(
   step: (left: readonly T[], budget: Budget) => Promise<number>,
 ): Promise<void> {
   const { usual, tight } = budgets;
-  for (let done = 0, times = 1, pauseMs = 0; done < items.length;) {
+  for (let done = 0, budget = usual, pauseMs = 0; done < items.length;) {
     const before = log.appendedWeight;
     if (pauseMs > 0) await sleep(pauseMs);
     const since = performance.now();
-    const budget = isTight ? tight : { records: times * usual.records, rows: times * usual.rows };
-    done += await step(items.slice(done), budget);
+    done += await step(items.slice(done), isTight ? tight : budget);
     const ms = performance.now() - since;
-    pauseMs = log.appendedWeight > before ? Math.min(COMMIT_MS, ms * turnsToYield(ms)) : 0;
-    times = Math.max(1, Math.round((log.appendedWeight - before) / recordBytes));
+    const appended = (log.appendedWeight - before) / recordBytes;
+    const records = Math.max(BUSY_RECORDS.least, Math.ceil(BUSY_RECORDS.perAppended * appended));
+    budget = appended > 0 ? { records, rows: Math.max(1, Math.round(appended)) * usual.rows } : usual;
+    pauseMs = appended > 0 ? Math.min(COMMIT_MS, ms * turnsToYield(ms)) : 0;
   }
 }
 

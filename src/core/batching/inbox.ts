@@ -1,7 +1,7 @@
 /**
- * The owner's side of rounds ([ROUND-2], [ROUND-3]). The puts and gets of coordinators wait here for this node's next round, which stores all
- * puts in one write. If a key needs an answer of its own, the coordinator sends a single request, which replica-answers.ts handles.
- * The invariants: questions are taken in the order in which they came. An ack counts only puts that are on disk.
+ * The owner's side of rounds ([ROUND-2], [ROUND-3]). The puts of coordinators wait here for this node's next round, which stores them
+ * in one write. Gets wait only behind puts of their keys. If a key needs an answer of its own, the coordinator sends a single request, which replica-answers.ts handles.
+ * The invariants: the questions of a key are taken in the order in which they came. An ack counts only puts that are on disk.
  * Scenarios: sim/scenarios/rounds.test.ts.
  */
 
@@ -39,6 +39,8 @@ interface WaitingAck extends RoundPart<'acks'> {
 export class Inbox {
   readonly #parts: Parts;
   #questions: (readonly [from: NodeId, message: RoundMessage])[] = [];
+  /** The keys of those questions. */
+  readonly #keys = new Set<string>();
   readonly #acks = new Set<WaitingAck>();
   /** The last rounds of which only some puts were taken. A duplicate must not store more: a client may have heard that its put has failed ([VER-6]). */
   readonly #shortCounts = new Map<string, number>();
@@ -52,29 +54,43 @@ export class Inbox {
   }
 
   add(from: NodeId, message: RoundMessage): void {
+    const { puts, gets, mayWait } = message;
+    if (puts) this.#queue(from, { type: 'round', puts });
+    if (gets === undefined) return;
+    const question = { type: 'round', gets, ...(mayWait && { mayWait }) } as const;
+    if (gets.keys.some(([key]) => this.has(key))) this.#queue(from, question);
+    else this.#take(from, question);
+  }
+
+  #queue(from: NodeId, message: RoundMessage): void {
     this.#questions.push([from, message]);
+    for (const key of keysIn(message)) this.#keys.add(key);
   }
 
   has(key: string): boolean {
-    return this.#questions.some(([, message]) => keysIn(message).includes(key));
+    return this.#keys.has(key);
   }
 
   /** Stores and answers all that waits. Returns the last disk write that an ack waits for. */
   take(): number | undefined {
-    const { replica, loader } = this.#parts;
     const questions = this.#questions;
     this.#questions = [];
+    this.#keys.clear();
+    return questions.reduce((last, [from, message]) => Math.max(last, this.#take(from, message)), 0) || undefined;
+  }
+
+  /** Returns the last disk write that the ack waits for, or 0. */
+  #take(from: NodeId, message: RoundMessage): number {
+    const { replica, loader } = this.#parts;
     let last = 0;
-    for (const [from, message] of questions) {
-      const take = (): void => {
-        if (message.puts) last = Math.max(last, ...this.#store(from, message.puts));
-        if (message.gets) this.#fetch(from, message.gets, message.mayWait === true);
-      };
-      // A node that has opened with a summary loads entries on demand.
-      if (replica.summary === undefined) take();
-      else loader.whenEachKnown(keysIn(message), take);
-    }
-    return last || undefined;
+    const take = (): void => {
+      if (message.puts) last = Math.max(0, ...this.#store(from, message.puts));
+      if (message.gets) this.#fetch(from, message.gets, message.mayWait === true);
+    };
+    // A node that has opened with a summary loads entries on demand.
+    if (replica.summary === undefined) take();
+    else loader.whenEachKnown(keysIn(message), take);
+    return last;
   }
 
   /** Stores the puts up to the first one that must be refused. Returns the writes that their ack waits for. */

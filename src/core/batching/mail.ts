@@ -21,6 +21,10 @@ export class Mail {
     this.#env = env;
   }
 
+  get isEmpty(): boolean {
+    return this.#drafts.size === 0;
+  }
+
   /** A part with questions leaves at once, and takes the peer's draft along. */
   post(peer: NodeId, part: RoundMessage, mayWait = false): void {
     const draft = this.#drafts.get(peer);
@@ -28,7 +32,7 @@ export class Mail {
     if (!joins) this.#send(peer);
     this.#drafts.set(peer, joins ? { ...draft, ...part } : part);
     if (asksInRound(part)) this.#send(peer);
-    else if (!mayWait) this.#due.add(peer);
+    else if (!mayWait || peer === this.#env.self) this.#due.add(peer);
   }
 
   #joins(draft: RoundMessage, part: RoundMessage): boolean {

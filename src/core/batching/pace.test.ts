@@ -50,3 +50,12 @@ test('[ROUND-6] the patience for owners follows the slowest recent answer', () =
     ROUND_TRIP_WAIT_MS,
   ]);
 });
+
+test.each([
+  [1, 1],
+  [20, PAUSE_MS],
+])('[ROUND-5] with quick commits and %d calls in 100 ms, the pause is %d ms', (calls, pause) => {
+  const pace = new Pace();
+  for (let now = 0; now <= 5000; now += 100) pace.roundEnded(now, 1, 4, calls);
+  expect(pace.nextAt - 5000).toBe(pause);
+});

@@ -16,6 +16,9 @@ export const ROUND_TRIP_WAIT_MS = 2 * NODE_WAIT_MS;
 /** From commits of this many ms on, the machine counts as saturated. */
 const SATURATED_MS = 10;
 
+/** In calls per ms. At this rate a node makes its full pause, however quick its commits are: shorter rounds would leave no CPU time for stalls. */
+const FULL_RATE = 0.15;
+
 /** The moving average of the commit time. */
 const AVERAGE = {
   /** The share of the last commit. */
@@ -46,12 +49,14 @@ export class Pace {
   #average = { ms: 0, at: Number.NEGATIVE_INFINITY };
   /** The time of a commit, as of the last round. */
   #commitMs = 0;
+  /** This node's calls per ms, as a moving average. */
+  #rate = { perMs: 0, at: Number.NEGATIVE_INFINITY };
   #slowest = { ms: 0, at: 0 };
   /** For each background job, the turns that it has skipped in a row. */
   readonly #skipped = new Map<string, number>();
 
-  /** `commitMs`: undefined if the round had nothing to commit. */
-  roundEnded(now: number, commitMs: number | undefined, peers: number): void {
+  /** `commitMs`: undefined if the round had nothing to commit. `calls`: those of this node in the round. */
+  roundEnded(now: number, commitMs: number | undefined, peers: number, calls = 0): void {
     const ms = Math.min(COMMIT_MS, commitMs ?? 0);
     if (commitMs !== undefined) {
       const before = this.#averageMs(now) ?? ms;
@@ -59,7 +64,10 @@ export class Pace {
     }
     this.#commitMs = this.#averageMs(now) ?? SATURATED_MS;
     const fullMs = Math.min(PAUSE.mostMs, PAUSE.leastMs + PAUSE.perPeerMs * peers);
-    this.nextAt = now + Math.max(Math.round(fullMs * strainOf(this.#commitMs)), ms);
+    const kept = Math.exp((this.#rate.at - now) / AVERAGE.validMs);
+    this.#rate = { perMs: this.#rate.perMs * kept + calls / AVERAGE.validMs, at: now };
+    const share = Math.max(strainOf(this.#commitMs), Math.min(1, this.#rate.perMs / FULL_RATE) ** 2);
+    this.nextAt = now + Math.max(Math.round(fullMs * share), ms);
     this.busyUntil = now + BUSY_MS;
   }
 

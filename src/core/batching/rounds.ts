@@ -2,7 +2,7 @@
  * A frame and a commit cost a browser far more than their content. So a node with many gets and puts works in *rounds*, each with one commit and
  * one message to each peer ([ROUND-1]). A round handles no failure: a request whose owners are not well goes alone (put.ts, get.ts).
  *
- *   pause ─► the inbox is stored in one write, and answered ─► the write ends ─► the calls get their names and owners ─► one message to each peer
+ *   pause ─► the inbox is stored in one write ─► the write ends ─► the calls get their names and owners ─► one message to each peer
  *
  * Only the calls of a busy node *may wait* for the pause (client-load.ts). Other calls that come together, such as those of `putMany`, form a round
  * at once, and their owners take it at once. A lone call goes alone. This node is a peer like any other: its own share goes to its inbox.
@@ -85,7 +85,8 @@ export class Rounds {
 
   /** Whether anything waits for a round. */
   get isWaiting(): boolean {
-    return this.#calls.length > 0 || !this.#parts.inbox.isEmpty || this.#commit !== undefined;
+    const { inbox, mail } = this.#parts;
+    return this.#calls.length > 0 || !inbox.isEmpty || !mail.isEmpty;
   }
 
   /** Returns false if the call is alone. */
@@ -126,36 +127,43 @@ export class Rounds {
   drained(): void {
     const { env, window, mail } = this.#parts;
     window.admit();
+    // An ack that ends a round's commit leaves with that round. Any other mail that is due must not begin a round.
+    if (!this.#commit) mail.sendDue();
     // A call that fails at once makes room for the next.
     do {
       const isGathering = this.#expectsMore && this.#calls.length < env.limits.pageKeys;
       if (this.#isUrgent && !isGathering) this.#place(false);
       if (env.now >= this.#dueAt) this.#advance();
     } while (window.admit());
-    if (this.#commit) mail.sendDue();
-    else mail.sendAll();
+    mail.sendDue();
     this.#setTimer();
   }
 
   /** When the pause, or the wait for the commit, is over. */
   get #dueAt(): number {
-    const { env, inbox, pace } = this.#parts;
+    const { env, inbox, mail, pace } = this.#parts;
     if (this.#commit) return this.#commit.hasEnded ? env.now : this.#commit.since + COMMIT_MS;
-    const hasWork = !inbox.isEmpty || (this.#calls.length > 0 && !this.#isUrgent);
+    const hasWork = !inbox.isEmpty || !mail.isEmpty || (this.#calls.length > 0 && !this.#isUrgent);
     return hasWork ? pace.nextAt : Number.POSITIVE_INFINITY;
   }
 
   /** Begins a round, or ends it after its commit. So the calls share their messages with the commit's acks. */
   #advance(): void {
-    const { env, inbox, pace } = this.#parts;
+    const { env, inbox, mail, pace } = this.#parts;
     const write = this.#commit ? undefined : inbox.take();
     if (write !== undefined) {
       this.#commit = { write, since: env.now, hasEnded: false };
       return;
     }
-    pace.roundEnded(env.now, this.#commit && env.now - this.#commit.since, env.reach.linked().length);
+    pace.roundEnded(
+      env.now,
+      this.#commit && env.now - this.#commit.since,
+      env.reach.linked().length,
+      this.#calls.length,
+    );
     this.#commit = undefined;
     this.#place(!this.#isUrgent);
+    mail.sendAll();
   }
 
   #setTimer(): void {
