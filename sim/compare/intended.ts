@@ -39,10 +39,12 @@ const isSeedCutOff = ({ sequence, outcomes }: Difference): boolean =>
     (fact) => fact.sequence === sequence?.id && fact.call === 'seed' && fact.value === 'the page closes first',
   );
 
-/** Whether a call ends sooner or with its quorum, or a read finds the key's final value sooner. */
+/** Whether a call ends sooner or with its quorum, or a read finds the key's final value sooner, or ends before a write that was called after it. */
 function isGain({ sequence, before, after, outcomes }: Difference): boolean {
   if (after.aspect === 'time') return after.value < before.value;
   if (after.aspect === 'quorum') return after.value === 'met';
+  const isFirstCall = after.aspect === 'result' && after.name.startsWith('1. ');
+  if (isFirstCall && sequence?.exists && after.value === '[o]') return true;
   const isFinal = (fact: Fact): boolean =>
     fact.sequence === sequence?.id && fact.aspect === 'content' && fact.value === after.value;
   return after.aspect === 'result' && outcomes.before.some(isFinal) && outcomes.after.some(isFinal);
