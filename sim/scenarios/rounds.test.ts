@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
-import { defaultTimes } from '../../src/core/config.ts';
+import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
 import { keptZone } from '../../src/core/dynamo/ring/kept.ts';
 import type { KeyContext } from '../../src/core/dynamo/version/state.ts';
 import type { PutOutcome } from '../../src/core/message.ts';
@@ -315,4 +315,14 @@ test('[ROUND-3] over links with a long round trip, gets end in their round', () 
   cluster.wait(15_000);
   expect(getAll(cluster, cluster.host(0)).filter(({ quorum }) => quorum !== 'met')).toEqual([]);
   expect(cluster.sends('fetch')).toEqual([]);
+});
+
+test('[ROUND-2] a put gets its receipt although N shrinks during its round', () => {
+  const cluster = ring(4);
+  const writer = cluster.host(0);
+  for (const host of cluster.except(writer)) host.disk.latency = 100;
+  const asked = keys.map((key) => cluster.begin(writer, key, key, { w: 3 }));
+  cluster.wait(55);
+  cluster.answer(writer, { kind: 'configure', config: { n: 2, r: 1, w: 2, times: ringTimesOf(defaultTimes) } });
+  expect(asked.map((each) => cluster.outcome(each)).every(isMet)).toBe(true);
 });

@@ -23,6 +23,9 @@ import type { Pace } from './pace.ts';
 type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'silence' | 'unsynced' | 'routes'>;
 
 export interface RoundPut extends SentPut {
+  /** The first N owners, whose acks count towards W, and the kept nodes, for which the receipt waits ([KEEP-2]). The ring may change meanwhile. */
+  readonly counted: readonly NodeId[];
+  readonly kept: readonly NodeId[];
   readonly acks: NodeId[];
   isReplied: boolean;
   /** The id under which the put goes on alone, once it does. */
@@ -67,7 +70,8 @@ export class RoundPuts implements CallOwner {
     // The hub passes on single puts to other tabs, but no rounds. Such a put goes alone, so that a phone uploads it only once ([GROUP-4]).
     const isDirect = (node: NodeId): boolean =>
       env.reach.isUsableDirectly(node) && !env.routes.goesThroughHub(key, node);
-    if (!primaries.every(isDirect) || !this.#hasQuorum(primaries, needed)) return undefined;
+    const counted = primaries.slice(0, env.ring.n);
+    if (!primaries.every(isDirect) || !this.#hasQuorum(counted, needed)) return undefined;
     return {
       client,
       key,
@@ -76,16 +80,16 @@ export class RoundPuts implements CallOwner {
       needed,
       isExplicit: w > 0,
       isPatient: request.isPatient ?? false,
+      counted,
+      kept: primaries.filter((node) => env.placement.isKept(node)),
       acks: [],
       isReplied: false,
       alone: undefined,
     };
   }
 
-  /** Whether W of the first N owners are not silent. */
-  #hasQuorum(primaries: readonly NodeId[], needed: number): boolean {
-    const { ring, silence } = this.#env;
-    return primaries.filter((node, at) => at < ring.n && !silence.isSilent(node)).length >= needed;
+  #hasQuorum(owners: readonly NodeId[], needed: number): boolean {
+    return owners.filter((node) => !this.#env.silence.isSilent(node)).length >= needed;
   }
 
   /** Returns each owner's part of the round's message. `mayWait`: the owners may leave it to their next rounds. */
@@ -139,18 +143,15 @@ export class RoundPuts implements CallOwner {
   }
 
   #stored(put: RoundPut, owner: NodeId): void {
-    const { unsynced, placement, ring, options, limits } = this.#env;
+    const { unsynced, options, limits } = this.#env;
     const strict = mustBeStrict(options);
     if (put.alone !== undefined) return this.#puts.answered(owner, { type: 'stored', id: put.alone, strict });
-    const { key, write, acks, needed } = put;
+    const { key, write, acks, needed, counted, kept } = put;
     acks.push(owner);
     unsynced.committed(owner, key, write.seen);
     if (put.isReplied || acks.length < needed) return;
-    // Only the first N owners count towards W, and the receipt waits for the kept nodes ([KEEP-2]).
-    const { primaries } = put.preference;
-    const kept = primaries.filter((node) => placement.isKept(node));
-    const counted = acks.filter((node) => primaries.indexOf(node) < ring.n);
-    if (counted.length < needed || !kept.every((node) => acks.includes(node))) return;
+    const hasAcked = (node: NodeId): boolean => acks.includes(node);
+    if (counted.filter(hasAcked).length < needed || !kept.every(hasAcked)) return;
     put.isReplied = true;
     this.#puts.succeed(put, {
       ok: true,
@@ -172,7 +173,7 @@ export class RoundPuts implements CallOwner {
   /** The puts that need the ack of a silent owner go on alone, and do without it (checks.ts). */
   passSilent(id: number): void {
     for (const put of this.#rounds.get(id)?.puts ?? []) {
-      const isStuck = !put.isReplied && !this.#hasQuorum(put.preference.primaries, put.needed);
+      const isStuck = !put.isReplied && !this.#hasQuorum(put.counted, put.needed);
       if (isStuck || put.alone !== undefined) this.#puts.passSilent(this.#alone(put));
     }
   }
