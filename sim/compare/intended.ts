@@ -39,12 +39,10 @@ const isSeedCutOff = ({ sequence, outcomes }: Difference): boolean =>
     (fact) => fact.sequence === sequence?.id && fact.call === 'seed' && fact.value === 'the page closes first',
   );
 
-/** Whether a call ends sooner or with its quorum, or a read finds the key's final value sooner, or ends before a write that was called after it. */
+/** Whether a call ends sooner or with its quorum, or a read finds the key's final value sooner. */
 function isGain({ sequence, before, after, outcomes }: Difference): boolean {
   if (after.aspect === 'time') return after.value < before.value;
   if (after.aspect === 'quorum') return after.value === 'met';
-  const isFirstCall = after.aspect === 'result' && after.name.startsWith('1. ');
-  if (isFirstCall && sequence?.exists && after.value === '[o]') return true;
   const isFinal = (fact: Fact): boolean =>
     fact.sequence === sequence?.id && fact.aspect === 'content' && fact.value === after.value;
   return after.aspect === 'result' && outcomes.before.some(isFinal) && outcomes.after.some(isFinal);
@@ -57,6 +55,14 @@ const differsOnlyInDeletedText = ({ sequence, before, after }: Difference): bool
   (sequence?.calls ?? []).some(
     ({ name, by }) => name === 'deleteDocument' && `${after.value}`.includes(`${by} ${before.value}`),
   );
+
+/** Whether a read lacks only the values of puts that were called after it. The nth call of a sequence writes the nth letter. */
+function endsBeforeLaterPuts({ sequence, before, after }: Difference): boolean {
+  const later = [...'abcdefgh'].slice(Number.parseInt(after.name, 10), sequence?.calls.length);
+  const [, found] = /^\[(.+)\]$/.exec(`${before.value}`) ?? [];
+  const earlier = found?.split(' ').filter((value) => !later.includes(value));
+  return after.aspect === 'result' && earlier !== undefined && after.value === `[${earlier.join(' ')}]`;
+}
 
 /**
  * Shortcuts and waits that this build has deleted. They moved the time of all later events, and an excuse for that would hide real differences.
@@ -85,7 +91,8 @@ export const withoutDeletedShortcuts: Transform = (text, path) =>
 export const intended: readonly Intended[] = [
   {
     changelog: 'Gets and puts that come together share',
-    covers: (difference) => difference.sequence?.kind === 'key' && isGain(difference),
+    covers: (difference) =>
+      difference.sequence?.kind === 'key' && (isGain(difference) || endsBeforeLaterPuts(difference)),
   },
   {
     // A stalled peer commits an edit together with the deletion that follows it, so its `Doc` never shows that edit.
