@@ -32,7 +32,7 @@ interface Write {
 /** What a running node has said. */
 interface Said {
   readonly unsynced: Set<string>;
-  readonly puts: Map<number, readonly [key: string, write: Write]>;
+  readonly puts: Map<number, readonly [key: string, writes: readonly Write[]]>;
   by: SyncedBy;
   hasRead?: boolean;
 }
@@ -94,7 +94,7 @@ export class UnsyncedChecker implements Observer {
       if (notice.kind === 'named') {
         const write = { dot: notice.dot, writer: host, committedAt: new Set<Host>(), isAcknowledged: false };
         this.#writes.set(notice.key, [...(this.#writes.get(notice.key) ?? []), write]);
-        said.puts.set(notice.request, [notice.key, write]);
+        said.puts.set(notice.request, [notice.key, [...(said.puts.get(notice.request)?.[1] ?? []), write]]);
         this.#changedAt = this.#world.now;
       } else if (notice.kind === 'unsynced') {
         if (notice.isUnsynced) said.unsynced.add(notice.key);
@@ -102,9 +102,9 @@ export class UnsyncedChecker implements Observer {
       }
     }
     for (const { id, reply } of replies) {
-      const [key, write] = said.puts.get(id) ?? [];
-      if (key === undefined || write === undefined || reply.kind !== 'put') continue;
-      write.isAcknowledged = reply.outcome.ok;
+      const [key, writes = []] = said.puts.get(id) ?? [];
+      if (key === undefined || reply.kind !== 'put') continue;
+      for (const write of writes) write.isAcknowledged = reply.outcome.ok;
       touched.push(key);
     }
     return touched;

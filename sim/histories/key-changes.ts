@@ -1,7 +1,7 @@
 /** Follows what each writer had seen, and how each node changes its entries. The checks of the core's rules judge these changes. */
 
 import type { PutRequest } from '../../src/core/client-requests.ts';
-import { joinSeen, type Seen } from '../../src/core/dynamo/version/seen.ts';
+import { joinSeen, type Seen, without } from '../../src/core/dynamo/version/seen.ts';
 import { type KeyState, nothing } from '../../src/core/dynamo/version/state.ts';
 import { type Dot, dotName } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
@@ -78,8 +78,14 @@ export class KeyChanges {
 
   #named(dot: Dot, put: PutRequest | undefined): void {
     if (put === undefined) return;
-    const { key, context, deleted } = put;
-    const past = context.live.reduce((all, read) => joinSeen(all, this.pastOf(key, read.dot)), context.seen);
+    const { key, context, deleted, siblings = [] } = put;
+    const seen = context.live.reduce((all, read) => joinSeen(all, this.pastOf(key, read.dot)), context.seen);
+    // The siblings of a copy do not replace each other.
+    const copied = [...siblings.map((sibling) => sibling.dot), put.dot ?? dot];
+    const past = without(
+      seen,
+      copied.filter((other) => dotName(other) !== dotName(dot)),
+    );
     this.#pasts.set(`${dotName(dot)} ${key}`, past);
     for (const byKey of deleted ? [this.#replaced, this.#deleted] : [this.#replaced])
       byKey.set(key, joinSeen(byKey.get(key) ?? [], past));

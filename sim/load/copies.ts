@@ -4,7 +4,8 @@
  * restores, so there a write that entries have forgotten becomes a new write ([REAP-5]).
  */
 import type { ClientReply, GetOutcome } from '../../src/core/client-requests.ts';
-import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
+import { bytesOf } from '../../src/core/dynamo/replica/message-bytes.ts';
+import { copiedWrite } from '../../src/core/dynamo/version/copy.ts';
 import type { World } from '../world/world.ts';
 import type { Clients } from './clients.ts';
 import type { ClientSession } from './session.ts';
@@ -21,10 +22,11 @@ export function copies(world: World, clients: Clients, meanMs: number): Workload
     session.get(key, 0, (copy) => exported.set(key, [copy, ...(exported.get(key) ?? [])].slice(0, copiesMax)));
   }
 
-  /** Makes the writes of `putCopy`, all at once. The room already has the siblings that the last one would wait for. */
+  /** As `putCopy` does it. A copy that exceeds one message is left out, since its puts show old values beside their replacements meanwhile. */
   function importKey({ host }: ClientSession, key: string): void {
     const copy = world.random.pick(exported.get(key) ?? []);
-    if (copy === undefined) return;
+    if (copy === undefined || copy.context.seen.length === 0) return;
+    if (copy.siblings.length > 1 && bytesOf(copy.siblings) > world.plan.node.limits.partBytes) return;
     const restoring = key === keys.at(-1) && { isRestore: true as const };
     for (const version of copy.siblings) {
       const write = world.log.identify(key, version);
@@ -35,10 +37,8 @@ export function copies(world: World, clients: Clients, meanMs: number): Workload
       const isRemembered = world.hosts.some(({ disk }) => disk.knows(key, version.dot));
       if (write.replacedAt !== undefined && !isRemembered) write.mayReturn = true;
     }
-    for (const [at, write] of copiedWrites(copy.context).entries()) {
-      const value = copy.siblings[at]?.value ?? new Uint8Array();
-      world.ask(host, { kind: 'put', key, value, w: 0, ...write, ...restoring }, (reply) => answered(key, reply));
-    }
+    const write = copiedWrite(copy.context, copy.siblings);
+    world.ask(host, { kind: 'put', key, w: 0, ...write, ...restoring }, (reply) => answered(key, reply));
   }
 
   function answered(key: string, reply: ClientReply): void {

@@ -1,6 +1,6 @@
 /** A key that a device writes at each page load: its entry stays small, and the reaped set has the earlier writers ([VER-5]). */
 import { expect, test } from 'vitest';
-import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
+import { copiedWrite } from '../../src/core/dynamo/version/copy.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster } from './cluster.ts';
 import { addRecords, recordsOn } from './forgetting.fixture.ts';
@@ -53,17 +53,9 @@ test('[VER-1] [REAP-2] a restored disk replaces no write that followed its backu
 
 test('[REAP-5] [COPY-1] an export from many page loads ago brings no replaced value back', () => {
   const { cluster, phone } = room();
-  const { context } = cluster.get(phone, 'cart');
+  const { context, siblings } = cluster.get(phone, 'cart');
   loadOften(cluster, phone);
-  for (const write of copiedWrites(context))
-    cluster.answer(phone, {
-      kind: 'put',
-      key: 'cart',
-      value: new TextEncoder().encode('first'),
-      w: 0,
-      ...write,
-      isRestore: true,
-    });
+  cluster.answer(phone, { kind: 'put', key: 'cart', w: 0, ...copiedWrite(context, siblings), isRestore: true });
   expect(cluster.read(phone, 'cart')).toEqual([`load ${loads}`]);
 });
 

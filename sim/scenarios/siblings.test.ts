@@ -3,7 +3,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
-import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
+import { copiedWrite } from '../../src/core/dynamo/version/copy.ts';
 import { sizeOf } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must } from './cluster.ts';
@@ -149,9 +149,10 @@ onBothCores((isAlone) => {
       for (const value of ['apple', 'pear', 'plum']) origin.put(origin.host(0), 'cart', value);
       const { context, siblings } = origin.get(origin.host(0), 'cart');
       const cluster = new Cluster(3, { limits: { siblingsMax: 2 } });
-      for (const [at, write] of copiedWrites(context).entries()) {
-        const { value } = must(siblings[at], 'a sibling');
-        const reply = cluster.answer(cluster.host(1), { kind: 'put', key: 'cart', value, w: 3, ...write });
+      // The last sibling meets the two that the first put has left.
+      for (const versions of [siblings.slice(0, 2), siblings.slice(2)]) {
+        const write = copiedWrite(context, versions);
+        const reply = cluster.answer(cluster.host(1), { kind: 'put', key: 'cart', w: 3, ...write });
         expect(reply).toMatchObject({ outcome: { ok: true, quorum: 'met' } });
       }
       expect(cluster.dots(cluster.host(2), 'cart')).toHaveLength(3);

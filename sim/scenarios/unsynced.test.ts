@@ -1,12 +1,11 @@
 /** Plain keys in rings with more members than copies. `UnsyncedChecker` watches each scenario, and sim/histories has the collections. */
 import { describe, expect, test } from 'vitest';
 import { keeperZone } from '../../src/core/dynamo/ring/kept.ts';
-import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
+import { copiedWrite } from '../../src/core/dynamo/version/copy.ts';
 import type { Message } from '../../src/core/message.ts';
 import { isUnsynced } from '../../src/core/notes/sync-note.ts';
 import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
-import { bytesOf } from '../world/text.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
 import { day, forgetOverwrites, keysOf, remembers, short } from './forgetting.fixture.ts';
@@ -172,9 +171,11 @@ describe.each(['away', 'wished'] as const)('[SYNC-2] while the keeper is %s, a r
   test('an import', () => {
     const { cluster, expectRemembered } = withoutKeeper(keeperIs);
     const other = new Cluster(1);
-    for (const key of keys)
-      for (const write of copiedWrites(other.put(other.host(0), key, 'rum').context))
-        cluster.outcome(cluster.ask(cluster.host(0), { kind: 'put', key, value: bytesOf('rum'), w: 0, ...write }));
+    for (const key of keys) {
+      other.put(other.host(0), key, 'rum');
+      const { context, siblings } = other.get(other.host(0), key);
+      cluster.outcome(cluster.ask(cluster.host(0), { kind: 'put', key, w: 0, ...copiedWrite(context, siblings) }));
+    }
     expectRemembered(cluster.host(0));
   });
 });

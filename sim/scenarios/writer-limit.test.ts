@@ -1,6 +1,6 @@
 /** Keys with more writers than they remember: which writers go, and that all owners agree on them ([VER-5]). */
 import { expect, test } from 'vitest';
-import { copiedWrites } from '../../src/core/dynamo/version/copy.ts';
+import { copiedWrite } from '../../src/core/dynamo/version/copy.ts';
 import { covers, dateOf, includes, type Seen, type Sighting, seenOf } from '../../src/core/dynamo/version/seen.ts';
 import { type Version, writeOf } from '../../src/core/dynamo/version/state.ts';
 import type { Host } from '../world/host.ts';
@@ -143,9 +143,8 @@ test('[VER-5] [COPY-1] importing an old copy, again and again, does not make a k
   const old = writers(20, hours);
   const latest = writers(1, hours + 20, 'z');
   for (const owner of cluster.owners('cart')) tell(cluster, owner, [...old, ...latest]);
-  const copies = Array.from({ length: 10 }, () => copiedWrites({ seen: old, live: [] })).flat();
-  for (const write of copies)
-    cluster.answer(first, { kind: 'put', key: 'cart', value: new Uint8Array(), w: 3, ...write });
+  const copies = Array.from({ length: 10 }, () => copiedWrite({ seen: old, live: [] }, []));
+  for (const write of copies) cluster.answer(first, { kind: 'put', key: 'cart', w: 3, ...write });
   const remembered = cluster.owners('cart').map(({ disk }) => includes(disk.entry('cart')?.seen ?? [], latest));
   expect(remembered).toEqual([true, true, true]);
 });

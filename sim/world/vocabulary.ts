@@ -365,7 +365,8 @@ export class Vocabulary {
   }
 
   #put(put: Extract<ClientRequest, { kind: 'put' }>): string {
-    const what = put.deleted ? `delete ${put.key}` : `put ${put.key} = ${quoted(put.value)}`;
+    const values = [...(put.siblings ?? []), put].map(({ value }) => quoted(value));
+    const what = put.deleted ? `delete ${put.key}` : `put ${put.key} = ${values.join(' and ')}`;
     const after = isEmpty(put.context) ? '' : ` after ${this.seen(put.context.seen)}`;
     return `${what}${after}${put.w > 0 ? `, W = ${put.w}` : ''}`;
   }

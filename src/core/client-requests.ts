@@ -22,6 +22,8 @@ export type PrefixRefusal = 'watches' | 'inner' | 'size' | 'peer';
 /** A get without regard to owners ([GET-17]). It asks only this node, all nodes within reach until one has a value, or waits for all. */
 export type Search = 'here' | 'nearest' | 'everywhere';
 
+export type CopiedVersion = Pick<Version, 'dot' | 'value'>;
+
 export interface PutRequest {
   readonly kind: 'put';
   readonly key: string;
@@ -34,6 +36,8 @@ export interface PutRequest {
   readonly time: number;
   /** The name of the write, if it has one already. Otherwise it gets a new name. */
   readonly dot?: Dot;
+  /** The further versions of a copy, sorted by dot, and all before `dot` ([COPY-1]). */
+  readonly siblings?: readonly CopiedVersion[];
   /** Set if a restore repeats an earlier write, which counts even if the owners have reaped it ([REAP-5]). */
   readonly isRestore?: true;
   /** Set if the receipt waits only for this node's disk ([PUT-17]). */

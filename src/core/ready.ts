@@ -96,7 +96,10 @@ export type Notice =
   | { readonly kind: 'needs-entries'; readonly prefix: string }
   /** The states of all other nodes, while the client's presence is open. */
   | { readonly kind: 'presence'; readonly states: ReadonlyMap<NodeId, Uint8Array> }
-  /** The write of this client request is named `dot`. `time`: wall time in ms. `date`: in seconds of the room's time ([VER-22]). */
+  /**
+   * The write of this client request is named `dot`. A copy has a notice for each sibling.
+   * `time`: wall time in ms. `date`: in seconds of the room's time ([VER-22]).
+   */
   | {
       readonly kind: 'named';
       readonly request: number;

@@ -45,12 +45,13 @@ const inspections: Readonly<Record<string, string>> = { fetch: 'inspect', fetche
 
 interface Asked {
   readonly about: { readonly request: number; readonly name: string; readonly key: string; readonly deletes?: true };
-  /** For a put, its write, and whether this node has begun to commit that. */
-  dot?: Dot;
+  /** For a put, its writes, and whether this node has begun to commit them. Only a copy has several. */
+  dots?: Dot[];
   isWritten?: true;
 }
 
-const isPutIn = ({ dot }: Asked, { seen }: Pick<KeyState, 'seen'>): boolean => dot !== undefined && covers(seen, dot);
+const isPutIn = ({ dots }: Asked, { seen }: Pick<KeyState, 'seen'>): boolean =>
+  dots?.every((dot) => covers(seen, dot)) === true;
 
 /** The subject of a question. */
 interface Call {
@@ -155,7 +156,7 @@ export class Traces {
     for (const notice of ready.notices) {
       if (notice.kind === 'mark') this.#emit({ at, kind: 'mark', name: notice.name });
       const asked = notice.kind === 'named' && this.#requests.get(notice.request);
-      if (asked) asked.dot = notice.dot;
+      if (asked) asked.dots = [...(asked.dots ?? []), notice.dot];
     }
     if (ready.writes) this.#writing(ready.writes);
     for (const { id, reply } of ready.replies) this.#answered(at, id, reply);
@@ -177,11 +178,11 @@ export class Traces {
     const asked = this.#requests.get(request);
     if (!asked) return;
     this.#requests.delete(request);
-    const { dot, about } = asked;
+    const { dots: named = [], about } = asked;
     const ofKey = this.#requestsOf.get(about.key) ?? [];
     ofKey.splice(ofKey.indexOf(asked), 1);
     if (ofKey.length === 0) this.#requestsOf.delete(about.key);
-    const dots = dot && !about.deletes ? [dotName(dot)] : [];
+    const dots = about.deletes ? [] : named.map(dotName);
     this.#emit({ at, kind: 'answered', ...about, dots, ...outcomeOf(reply) });
   }
 

@@ -201,9 +201,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   async putCopy(key: string, copy: KeyCopy, options: CopyOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
     const given = { ...this.#checkOptions('putCopy', options), ...ofBatchJob, isRestore: options[asRestore] };
-    return putWrites(key, copy, (value, write, after) =>
-      this.#parts.requests.write(key, value, write.deleted, { ...given, after }, write),
-    );
+    return putWrites(key, copy, (write, after) => this.#parts.requests.writeCopy(key, write, { ...given, after }));
   }
 
   async update(

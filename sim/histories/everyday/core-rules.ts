@@ -110,9 +110,11 @@ function checkForgotten({ log }: World, change: KeyChange, commits: Commits): vo
 
 /** S7: a receipt names only nodes that have committed the write. L2: no put is refused for lack of nodes or storage. */
 function checkReceipts({ wiretap, log }: World, commits: Commits): void {
-  const named = new Map<string, { readonly key: string; readonly dot: Dot }>();
+  const named = new Map<string, { readonly key: string; readonly dots: readonly Dot[] }>();
   wiretap.listeners.push(({ name }, _input, { notices, replies }) => {
-    for (const notice of notices) if (notice.kind === 'named') named.set(`${name} ${notice.request}`, notice);
+    const namings = notices.filter((notice) => notice.kind === 'named');
+    for (const [request, ofRequest] of Map.groupBy(namings, (notice) => notice.request))
+      named.set(`${name} ${request}`, { key: ofRequest[0]?.key ?? '', dots: ofRequest.map(({ dot }) => dot) });
     for (const { id, reply } of replies) {
       const put = named.get(`${name} ${id}`);
       if (put === undefined || reply.kind !== 'put') continue;
@@ -120,8 +122,9 @@ function checkReceipts({ wiretap, log }: World, commits: Commits): void {
       log.count('receipt checked');
       if (!outcome.ok && ['quorum', 'storage'].includes(outcome.error))
         log.report('L2', `${name} refuses a put of ${put.key}: ${outcome.error}`);
-      if (!outcome.acks.every((node) => commits.nodesWith(put.key, put.dot).includes(node)))
-        log.report('S7', `a receipt of ${name} names a node that has not committed ${dotName(put.dot)} of ${put.key}`);
+      for (const dot of put.dots)
+        if (!outcome.acks.every((node) => commits.nodesWith(put.key, dot).includes(node)))
+          log.report('S7', `a receipt of ${name} names a node that has not committed ${dotName(dot)} of ${put.key}`);
     }
   });
 }

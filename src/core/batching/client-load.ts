@@ -7,6 +7,7 @@
  * client's reaction to a reply. The invariant: a request that finds no other one under way never waits.
  */
 import type { ClientRequest } from '../client-requests.ts';
+import { sizeOfValues } from './request-bytes.ts';
 
 /** In requests per ms. At a lower rate, a wait would seldom gather a second request. */
 const LEAST_RATE = 0.015;
@@ -40,7 +41,7 @@ const BURST = {
 export const isBatchable = ({ kind }: Pick<ClientRequest, 'kind'>): boolean => kind === 'get' || kind === 'put';
 
 /** A long put fills frames and a commit by itself. A wait would only slow down the chunks of a file, and the edits beside them. */
-export const isLongPut = (request: ClientRequest): boolean => request.kind === 'put' && request.value.length > 65_536;
+export const isLongPut = (request: ClientRequest): boolean => request.kind === 'put' && sizeOfValues(request) > 65_536;
 
 export class ClientLoad {
   /** A leaky bucket: each request that counts adds one, and it drains at the least rate. */

@@ -15,8 +15,14 @@ const ENTRY_BYTES = 256;
 export const sizeOfRequest = (key: string, value?: Uint8Array): number =>
   OVERHEAD + 2 * key.length + (value?.length ?? 0);
 
-export const sizeOfPut = ({ key, value, context }: PutRequest): number =>
-  sizeOfRequest(key, value) + ENTRY_BYTES * (context.seen.length + context.live.length);
+export const sizeOfValues = ({ value, siblings }: PutRequest): number =>
+  siblings?.reduce((sum, sibling) => sum + sibling.value.length, value.length) ?? value.length;
+
+export function sizeOfPut(put: PutRequest): number {
+  const { key, context, siblings } = put;
+  const entries = context.seen.length + context.live.length + (siblings?.length ?? 0);
+  return sizeOfRequest(key) + sizeOfValues(put) + ENTRY_BYTES * entries;
+}
 
 /** 0 for the other kinds of requests, which are few and never wait. */
 export function bytesOfRequest(request: ClientRequest): number {

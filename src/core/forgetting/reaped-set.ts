@@ -32,7 +32,7 @@ import {
 import { type Dotted, type KeyState, merge, versionAt } from '../dynamo/version/state.ts';
 import { dateAfter, isOutnumbered, outnumberedBefore } from '../dynamo/version/writer-limit.ts';
 import { renamedDot } from '../dynamo/version/writer-name.ts';
-import type { Actor, Dot } from '../ids.ts';
+import { type Actor, compareDots, type Dot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import { byAge, byFingerprint, type Period } from '../messages/periods.ts';
 import type { Outbox } from '../step/outbox.ts';
@@ -234,20 +234,25 @@ export class ReapedSet implements Reaped {
   }
 
   /**
-   * Gives a restored write a new dot if the set records its old dot as obsolete and the key's entry (`stored`) has forgotten it ([REAP-5]). No get
+   * Gives each restored write a new dot if the set records its old dot as obsolete and the key's entry (`stored`) has forgotten it ([REAP-5]). No get
    * could have shown the client that deletion, so it would have a receipt for a value that vanishes. All owners derive the same dot.
    */
   renamed<T extends Dotted>(key: string, copy: KeyState<T>, stored: KeyState): KeyState<T> {
-    const [version] = copy.live;
     const isReaped = (dot: Dot): boolean => covers(this.#obsolete(key, dot[0], stored, 'memory'), dot);
-    if (version === undefined || !isReaped(version.dot) || covers(stored.seen, version.dot)) return copy;
+    const isForgotten = ({ dot }: T): boolean => isReaped(dot) && !covers(stored.seen, dot);
     const isObsolete = (dot: Dot): boolean =>
       isReaped(dot) || (covers(stored.seen, dot) && versionAt(stored.live, dot) === undefined);
-    // An earlier restore of the same copy may have been deleted, too. The set and the entry are finite, so this ends.
-    let { dot } = version;
-    while (isObsolete(dot)) dot = renamedDot(dot);
     const at = Math.max(0, latestDate(copy.seen));
-    return { seen: joinSeen(copy.seen, seenOf([dot], at)), live: [{ ...version, dot }] };
+    let result = copy;
+    for (const version of copy.live.filter(isForgotten)) {
+      // An earlier restore of the same copy may have been deleted, too. The set and the entry are finite, so this ends.
+      let { dot } = version;
+      while (isObsolete(dot)) dot = renamedDot(dot);
+      const others = result.live.filter((other) => other !== version && compareDots(other.dot, dot) !== 0);
+      const live = [...others, { ...version, dot }].sort((a, b) => compareDots(a.dot, b.dot));
+      result = { seen: joinSeen(result.seen, seenOf([dot], at)), live };
+    }
+    return result;
   }
 
   /**

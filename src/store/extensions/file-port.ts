@@ -5,7 +5,7 @@ import type { KeeperLink, TransportPort } from '../../api/ports.ts';
 import type { Context } from '../../api/request-options.ts';
 import type { Search } from '../../core/client-requests.ts';
 import { keeperZone } from '../../core/dynamo/ring/kept.ts';
-import { copiedWrites } from '../../core/dynamo/version/copy.ts';
+import { copiedWrite } from '../../core/dynamo/version/copy.ts';
 import type { KeyContext } from '../../core/dynamo/version/state.ts';
 import type { RingNode } from '../../core/node.ts';
 import type { Driver } from '../../runtime/driver.ts';
@@ -53,8 +53,10 @@ export const createFilePort = (
   hasInherited,
   putLocally: (key, value, context, signal) =>
     requests.write(key, value ?? new Uint8Array(), value === undefined, { context, signal, isLocal: true }),
-  putCopyLocally: (key, value, state, signal) =>
-    requests.write(key, value, false, { signal, isLocal: true, isRestore: true }, copiedWrites(state)[0]),
+  putCopyLocally(key, value, state, signal) {
+    const versions = state.live.map(({ dot }) => ({ dot, value }));
+    return requests.writeCopy(key, copiedWrite(state, versions), { signal, isLocal: true, isRestore: true });
+  },
   search: (key, search, signal) => requests.get(key, { search, signal }, raw),
   async keysByNode(prefix, signal) {
     const { listed } = expectReply(await driver.request({ kind: 'keys', prefix, after: '' }, signal), 'keys');

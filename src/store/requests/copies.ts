@@ -6,8 +6,10 @@
 import type { Receipt } from '../../api/api.ts';
 import { describeValue, isObject } from '../../api/options.ts';
 import type { KeyCopy, RequestOptions } from '../../api/request-options.ts';
-import { type CopiedWrite, copiedWrites } from '../../core/dynamo/version/copy.ts';
+import { partsOf } from '../../core/dynamo/replica/message-bytes.ts';
+import { type CopiedWrite, copiedWrite } from '../../core/dynamo/version/copy.ts';
 import type { Actor } from '../../core/ids.ts';
+import { limits } from '../../core/limits.ts';
 import { copyOf } from '../validation.ts';
 import { seenIn } from './answers.ts';
 
@@ -28,8 +30,8 @@ export interface CopyOptions extends RequestOptions {
   readonly [asRestore]?: boolean;
 }
 
-/** The writes of a copy, each with its value. Throws ContextError, TypeError. */
-function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Array, CopiedWrite])[] {
+/** One write, unless the values exceed one message. Throws ContextError, TypeError. */
+function writesOf(key: string, copy: KeyCopy): CopiedWrite[] {
   const { seen, live } = seenIn(isObject(copy) ? copy.context : undefined, key);
   const isWhole = seen.length > 0 && Array.isArray(copy.values) && copy.values.length === live.length;
   if (!isWhole)
@@ -37,7 +39,11 @@ function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Array, Cop
       `a copy must have the values and the context that getCopy returned for a key with a value or a deletion, not ${describeValue(copy)}`,
     );
   const values = copy.values.map(copyOf);
-  return copiedWrites({ seen, live }).map((write, at) => [values[at] ?? new Uint8Array(), write]);
+  const versions = live.map(({ dot }, at) => {
+    const value = values[at] ?? new Uint8Array();
+    return { dot, value, size: value.length + limits.sealBytes, time: 0 };
+  });
+  return partsOf(versions, limits.partBytes).map((part) => copiedWrite({ seen, live }, part));
 }
 
 /**
@@ -47,14 +53,14 @@ function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Array, Cop
 export async function putWrites(
   key: string,
   copy: KeyCopy,
-  put: (value: Uint8Array, write: CopiedWrite, after?: Promise<unknown>) => Promise<Receipt>,
+  put: (write: CopiedWrite, after?: Promise<unknown>) => Promise<Receipt>,
 ): Promise<Receipt> {
   const writes = writesOf(key, copy);
   const last = writes.pop();
   if (last === undefined) throw new Error('a copy has a write');
   // A lone write leaves at once, so that it keeps its place among the caller's requests.
-  if (writes.length === 0) return put(...last);
-  const others = Promise.all(writes.map((write) => put(...write)));
-  const receipts = (await Promise.all([others, put(...last, others)])).flat();
+  if (writes.length === 0) return put(last);
+  const others = Promise.all(writes.map((write) => put(write)));
+  const receipts = (await Promise.all([others, put(last, others)])).flat();
   return receipts.reduce((least, receipt) => (receipt.acks.length < least.acks.length ? receipt : least));
 }

@@ -176,7 +176,13 @@ export class KeyRequests {
   }
 
   /** A put, or a delete with a context. */
-  write(key: string, value: Uint8Array, deleted: boolean, options: Options, copied?: CopiedWrite): Promise<Receipt> {
+  write(key: string, value: Uint8Array, deleted: boolean, options: Options): Promise<Receipt> {
+    return this.writes.during(key, deleted ? 'delete' : 'value', (call) => this.#write(call, value, options));
+  }
+
+  /** A put that repeats earlier writes ([COPY-1]). */
+  writeCopy(key: string, copied: CopiedWrite, options: Options): Promise<Receipt> {
+    const { value, deleted } = copied;
     return this.writes.during(key, deleted ? 'delete' : 'value', (call) => this.#write(call, value, options, copied));
   }
 
@@ -186,7 +192,7 @@ export class KeyRequests {
     const request = {
       ...this.#requestOf(key, kind === 'delete' ? undefined : value, context, number),
       w,
-      ...copied,
+      ...(copied && this.#fieldsOfCopy(key, copied)),
       ...(isLocal && { isLocal }),
       ...(isRestore && { isRestore }),
       ...(isPatient && { isPatient }),
@@ -211,6 +217,14 @@ export class KeyRequests {
       time: value && this.repeats.isRepeat(key, value, replaced) ? repeatTime : Date.now(),
       context: replaced,
     };
+  }
+
+  #fieldsOfCopy(
+    key: string,
+    { dot, context, time, siblings }: CopiedWrite,
+  ): Pick<PutRequest, 'dot' | 'context' | 'time' | 'siblings'> {
+    const sealed = siblings?.map((sibling) => ({ dot: sibling.dot, value: this.#cipher.seal(key, sibling.value) }));
+    return { dot, context, time, ...(sealed && { siblings: sealed }) };
   }
 
   #namerOf({ key, deleted, context }: PutRequest, call: number): (dot: Dot) => void {

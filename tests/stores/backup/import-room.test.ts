@@ -6,6 +6,8 @@ import { type ImportOptions, importRoom } from '../../../src/backup/restore/impo
 import { exportRoom } from '../../../src/backup/room-file/export-room.ts';
 import type { FileSource } from '../../../src/backup/room-file/lines.ts';
 import { utf8Of } from '../../../src/core/basics/utf8.ts';
+import { limits } from '../../../src/core/limits.ts';
+import { createSealedSecret } from '../../../src/index.ts';
 import { KeyRequests } from '../../../src/store/requests/key-requests.ts';
 import { type CartItems, ring, within } from '../../../src/store/store.fixture.ts';
 
@@ -169,38 +171,71 @@ describe('a backup', () => {
   });
 });
 
-describe('an import that ends between the siblings of a key', () => {
-  test.each([
-    ['first', 0],
-    ['second', 1],
-  ])('[COPY-1] [VER-26] keeps the version that the missing %s sibling replaces', async (_, place) => {
+describe('a copy with siblings', () => {
+  const both = [['rum'], ['tea', 'milk']];
+
+  /** `room` has 'tea'. In `other`, the sibling at `place` has replaced that. Each sibling ends with `padding`. */
+  async function rooms(place: number, padding: string[] = []): Promise<[room: Room, other: Room]> {
     const [room, other] = [await newRoom(), await newRoom()];
     await set(other, 'list', 'tea');
     await take(room, await fileOf(other));
     const { context } = await within(other.get('list'));
     for (const at of [0, 1])
-      await within(at === place ? other.put('list', ['tea', 'milk'], { context }) : other.put('list', ['rum']));
-    const file = await fileOf(other);
+      if (at === place) await within(other.put('list', ['tea', 'milk', ...padding], { context }));
+      else await within(other.put('list', ['rum', ...padding]));
+    return [room, other];
+  }
 
-    const { write } = KeyRequests.prototype;
-    using failing = vi.spyOn(KeyRequests.prototype, 'write').mockImplementation(function (this: KeyRequests, ...given) {
-      const isLost = new TextDecoder().decode(given[1]).includes('milk');
-      return isLost ? Promise.reject(new Error('interrupted')) : write.apply(this, given);
-    });
-    expect(await take(room, file)).toEqual(['interrupted']);
-    expect(await textsOf(room, 'list')).toContain('["tea"]');
-
-    failing.mockRestore();
-    await take(room, file);
-    expect(await textsOf(room, 'list')).toEqual(['["rum"]', '["tea","milk"]']);
+  test.each([0, 1])('[COPY-1] [VER-26] arrives at once, if sibling %i replaces a value', async (place) => {
+    const [room, other] = await rooms(place);
+    const copying = room.putCopy('list', await within(other.getCopy('list')));
+    expect((await within(room.get('list'))).values.toSorted()).toEqual(both);
+    await within(copying);
   });
 
-  test('[COPY-1] close() waits for all siblings of an earlier putCopy', async () => {
-    const [room, other] = [await newRoom(), await newRoom()];
-    for (const item of ['tea', 'rum']) await within(other.put('list', [item]));
-    const copying = room.putCopy('list', await within(other.getCopy('list')));
-    const [receipt] = await within(Promise.all([copying, room.close()]));
-    expect(receipt.quorum).toBe('met');
+  test('[COPY-1] outlasts a delete that was called before it', async () => {
+    const [room, other] = await rooms(0);
+    const copy = await within(other.getCopy('list'));
+    await within(Promise.all([room.delete('list'), room.putCopy('list', copy)]));
+    expect((await within(room.get('list'))).values.toSorted()).toEqual(both);
+  });
+
+  test('[COPY-1] [SEAL-2] is readable in a sealed room', async () => {
+    const [, other] = await rooms(0);
+    const { a: room } = await ring(1, { secret: createSealedSecret() });
+    await within(room.putCopy('list', await within(other.getCopy('list'))));
+    expect((await within(room.get('list'))).values.toSorted()).toEqual(both);
+  });
+
+  describe('that exceed one message', () => {
+    const padding = ['x'.repeat(limits.partBytes / 2 - 40)];
+    const itemsOf = async (room: Room) =>
+      (await within(room.get('list'))).values.map((items) => items.filter((item) => item !== padding[0])).sort();
+
+    test.each([0, 1])('[COPY-1] [VER-26] keeps the version that the missing sibling %i replaces', async (place) => {
+      const [room, other] = await rooms(place, padding);
+      const file = await fileOf(other);
+
+      const { writeCopy } = KeyRequests.prototype;
+      using failing = vi.spyOn(KeyRequests.prototype, 'writeCopy');
+      failing.mockImplementation(function (this: KeyRequests, ...given) {
+        const isLost = new TextDecoder().decode(given[1].value).includes('milk');
+        return isLost ? Promise.reject(new Error('interrupted')) : writeCopy.apply(this, given);
+      });
+      expect(await take(room, file)).toEqual(['interrupted']);
+      expect(await itemsOf(room)).toContainEqual(['tea']);
+
+      failing.mockRestore();
+      await take(room, file);
+      expect(await itemsOf(room)).toEqual(both);
+    });
+
+    test('[COPY-1] is complete before a later close() ends', async () => {
+      const [room, other] = await rooms(0, padding);
+      const copying = room.putCopy('list', await within(other.getCopy('list')));
+      const [receipt] = await within(Promise.all([copying, room.close()]));
+      expect(receipt.quorum).toBe('met');
+    });
   });
 });
 

@@ -77,6 +77,22 @@ test('[REAP-5] [COPY-1] a copy of a value that was deleted weeks ago is stored a
   }
 });
 
+test('[REAP-5] [COPY-1] a restore stores each sibling that was deleted weeks ago, and once', async () => {
+  const hub = new MemoryHub();
+  const disk = newDisk();
+  const before = await open(hub, disk);
+  for (const item of ['jam', 'rum', 'tea']) await within(before.put('cart', [item]));
+  const copy = await within(before.getCopy('cart'));
+  await within(before.delete('cart'));
+  await within(before.close());
+  const store = await afterWeeks(hub, disk, 'cart');
+  const restoring: CopyOptions = { [asRestore]: true };
+  for (let times = 0; times < 2; times++) {
+    await within(store.putCopy('cart', copy, restoring));
+    expect((await within(store.get('cart'))).values.toSorted()).toEqual([['jam'], ['rum'], ['tea']]);
+  }
+});
+
 test.each([2, 40])('[REAP-14] [FILE-13] an import leaves %i keys deleted after weeks, and says so', async (count) => {
   const hub = new MemoryHub();
   const disk = newDisk();

@@ -127,7 +127,8 @@ export class Puts implements CallOwner {
   }
 
   /** Gives the write of a request its dot and its date, and returns the state that the owners get. */
-  begin(request: number, { key, value, deleted, time, context, dot: copied, write }: NamedPut): KeyState<Version> {
+  begin(request: number, put: NamedPut): KeyState<Version> {
+    const { key, value, deleted, time, context, dot: copied, siblings = [], write } = put;
     if (write !== undefined) return write;
     this.#budget.earn();
     const known = [context.seen, this.#replica.state(key).seen];
@@ -135,8 +136,10 @@ export class Puts implements CallOwner {
     // A copy gives its date to all its writers. If it counted as a new writer, a few copies would outnumber the key's latest writers.
     const isNewWriter = copied === undefined && dot[1] === 1;
     const date = Math.max(this.#env.clocks.second, ...known.map((seen) => dateAfter(seen, isNewWriter)));
-    this.#env.out.notice({ kind: 'named', request, key, dot, time, date, isCopy: copied !== undefined });
-    return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date);
+    const further = siblings.map(({ dot, value }) => ({ dot, size: value.length, time, value }));
+    for (const named of [...further, { dot }])
+      this.#env.out.notice({ kind: 'named', request, key, dot: named.dot, time, date, isCopy: copied !== undefined });
+    return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date, further);
   }
 
   /** Goes on with a put that has left its round. It sends nothing, and sets no timer: the round passes on its acks and deadlines. Returns its id. */

@@ -182,16 +182,18 @@ export function wholeOf<T extends Dotted>(
 /**
  * The state of a write by a client that has read `context`. It replaces exactly the versions in that context ([PUT-2]). Without a version, it is a
  * delete. The writers of the replaced versions get the date `at`, so the clock remembers the replacement for the full time, however old they were.
+ * `siblings`: the further versions of a copy, which all sort before `dot`.
  */
 export function writeOf<T extends Dotted>(
   context: KeyContext,
   dot: Dot,
   version: T | undefined,
   at: number,
+  siblings: readonly T[] = [],
 ): KeyState<T> {
-  const touched = context.live.map((read) => read.dot);
+  const touched = [...context.live, ...siblings].map((each) => each.dot);
   const seen = joinSeen(context.seen, seenOf([...touched, dot], at));
-  return { seen, live: version ? [version] : [] };
+  return { seen, live: version ? [...siblings, version] : [] };
 }
 
 /** The dots of those versions of `a` that `b` has as well. */
