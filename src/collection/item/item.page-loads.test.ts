@@ -3,7 +3,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Edit } from '../editing/edit.ts';
-import { increment, meet, patch, Tab, tabsWith, unset } from '../editing/model.fixture.ts';
+import { add, increment, meet, patch, Tab, tabsWith, unset } from '../editing/model.fixture.ts';
 import { collectionLimits as limits } from '../limits.ts';
 import { incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
 import { emptyItem, type Item, mergeItems } from './item.ts';
@@ -119,7 +119,12 @@ test.each<[string, Edit]>([
   ['a removed element', { kind: 'remove', field: 'tags', value: 'green' }],
 ])('[COLL-30] %s does not return with a device that has missed many page loads', (_, edit) => {
   const [first, tablet] = tabsWith(tea);
-  const phone = first.reload().edit(patch({ note: 'warm' }), { kind: 'add', field: 'tags', value: 'green' });
+  // Each value has its own editor, since an item forgets no editor of a value that it still has.
+  const phone = first
+    .reload()
+    .edit(add('green'))
+    .reload()
+    .edit(patch({ note: 'warm' }));
   tablet.hear(phone).edit(patch({ title: 'rum' }));
   const later = afterLoads(phone.reload().edit(edit.undoes ? { ...edit, undoes: phone.texts } : edit), 50);
   const expected = { ...later.item, title: 'rum' };
