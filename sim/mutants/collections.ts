@@ -202,7 +202,7 @@ const ofLaws: readonly Mutant[] = [
     file: '../collection/item/item.ts',
     find: '!isSameStart(item.start, start)',
     replace: 'false',
-    test: 'src/collection/collection.reference.test.ts',
+    test: 'src/collection/requests/seeds.test.ts',
   },
 ];
 

@@ -207,6 +207,17 @@ test('[COLL-14] a seed is stored if its read reaches no other device', async () 
 });
 
 test.each([
+  ['a set', set],
+  ['a seed', seed],
+])('[COLL-47] the defaults of a later start vanish, also in fields that %s before it lacks', (_, start) => {
+  const [host, guest] = [new Tab(1).edit(start({ theme: 'light' })), new Tab(2)];
+  guest.now += 1000;
+  guest.edit(seed({ theme: 'dark', size: 14 })).edit(patch({ font: 'serif' }));
+  meet(host, guest);
+  for (const tab of [host, guest]) expect([tab.item, tab.conflicts]).toEqual([{ theme: 'light', font: 'serif' }, {}]);
+});
+
+test.each([
   ['an increment', increment('size'), { size: 15 }],
   ['an add', add('work'), { tags: ['inbox', 'sent', 'work'] }],
   ['an append', patch({ tags: ['inbox', 'sent', 'work'] }), { tags: ['inbox', 'sent', 'work'] }],
