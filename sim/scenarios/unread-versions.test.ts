@@ -28,7 +28,7 @@ function lostBeforeLoad({ besideLongSibling = false } = {}) {
   const [reply] = asked.replies;
   if (reply?.kind !== 'get') throw new Error('the get has failed');
   expect(reply.outcome).toMatchObject({ siblings: [], quorum: 'under' });
-  return { cluster, reader, outcome: reply.outcome };
+  return { cluster, writer, reader, outcome: reply.outcome };
 }
 
 test('[GET-15] a put after a get without values leaves the earlier version', () => {
@@ -38,7 +38,11 @@ test('[GET-15] a put after a get without values leaves the earlier version', () 
 });
 
 test('[GET-2] read repair leaves the earlier version if it lacks the value of the new one', () => {
-  const { cluster, reader } = lostBeforeLoad({ besideLongSibling: true });
+  const { cluster, writer, reader } = lostBeforeLoad({ besideLongSibling: true });
   cluster.wait(1000);
+  // The writer's answer had the new version, and lacked only the delete. Another owner would refuse a repair that omits
+  // the new version ([VER-26]), so only the messages show whether the reader has sent one.
+  const repairs = cluster.sends('store').filter(({ message }) => message.reason === 'repair');
+  expect(repairs.map(({ to }) => to)).toEqual([writer.id]);
   expect(cluster.read(reader, 'cart')).toEqual(['apple']);
 });
