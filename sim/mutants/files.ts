@@ -58,7 +58,7 @@ export const files: readonly Mutant[] = [
     file: 'batching/commit-first.ts',
     find: 'hasRoom(open) || put.isRefused',
     replace: 'true',
-    test: 'tests/stores/files/own-disk.test.ts',
+    test: 'sim/scenarios/window.test.ts',
   },
   {
     name: 'second hand: a reload forgets what the keeper may lack',

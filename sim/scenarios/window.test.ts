@@ -1,8 +1,8 @@
-/** A node commits its puts at once, and one window paces their messages ([OVR-1], [PUT-18]). */
+/** A node commits its puts at once, and one window paces their messages ([OVR-1], [PUT-18], [PUT-19]). */
 import { expect, test } from 'vitest';
 import { firstLimit } from '../../src/core/batching/concurrency-limit.ts';
 import { nothing } from '../../src/core/dynamo/version/state.ts';
-import { statesIn } from '../../src/core/message-contents.ts';
+import { SHORT_BYTES, statesIn } from '../../src/core/message-contents.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster } from './cluster.ts';
 
@@ -53,6 +53,25 @@ test('[PUT-18] a node with links keeps no put of other owners', () => {
   for (const asked of keys.map((key) => cluster.begin(writer, key, key))) cluster.outcome(asked);
   const foreign = keys.filter((key) => !cluster.owners(key).includes(writer));
   expect(foreign.filter((key) => cluster.dots(writer, key).length > 0)).toEqual([]);
+});
+
+test.each([
+  { pending: 'four puts', bytes: 1, versions: [1, 1, 1, 1, 3] },
+  { pending: '2 KiB', bytes: SHORT_BYTES / 2, versions: [1, 1, 5] },
+])('[PUT-19] further puts of a held key share one message while $pending are pending', ({ bytes, versions }) => {
+  const cluster = new Cluster(3);
+  const [writer, owner] = [cluster.host(0), cluster.host(1)];
+  cluster.answer(writer, { kind: 'hold', prefix: 'cart' });
+  for (const host of cluster.except(writer)) host.pause();
+  const asked = [...'abcdefg'].map((letter) => {
+    const put = cluster.begin(writer, 'cart', letter.repeat(bytes));
+    cluster.wait(10);
+    return put;
+  });
+  for (const host of cluster.except(writer)) host.resume();
+  for (const each of asked) expect(cluster.outcome(each)).toMatchObject({ quorum: 'met' });
+  const puts = cluster.sends('store').filter(({ to, message }) => to === owner.id && message.reason === 'put');
+  expect(puts.map(({ message }) => message.live.length)).toEqual(versions);
 });
 
 test('[OVR-1] single requests and bulk work take turns', () => {
