@@ -29,7 +29,8 @@ test('[SIG-30] the board runs on a plain file server with signaling: false', asy
     await expect(cardsOf(one.page).getByLabel('Done')).toBeChecked();
     for (const { page } of ring.tabs) {
       await expect(cardsOf(page)).toHaveClass('live');
-      await expect(page.getByRole('list', { name: 'Who is here' }).getByRole('listitem')).toHaveCount(2);
+      // Both tabs are of one device, which the board lists once.
+      await expect(page.getByRole('list', { name: 'Who is here' }).getByRole('listitem')).toHaveCount(1);
       await expect(cardsOf(page)).toHaveAttribute('aria-busy', 'false');
     }
 

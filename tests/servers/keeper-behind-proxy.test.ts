@@ -43,7 +43,7 @@ for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
     const link = formatInvitation(invitation, proxy.url);
     const file = join(folder, `${name}.jsonl`);
     const photo = randomBytes(300_000).toString('hex');
-    await using tab = await openNode<unknown>(formatInvitation(invitation, server.url), { codec: json() });
+    await using tab = await openNode<unknown>(formatInvitation(invitation, server.url), { codec: json(), keep: false });
     await tab.put('photo', photo);
     expect(await tabring.run('export', link, file)).toMatch(/npm install node-datachannel.*exit 1$/s);
 

@@ -35,7 +35,7 @@ export function readRepair(
     const isCarried = lacking.some((version) => env.pacing.carried.has(node, key, version));
     if (bytesOf(lacking) > limits.frameBytes && (isCarried || env.now > askedAt(node) + OUTDATED_MS)) continue;
     const versions = answers.withValues(lacking);
-    // Without all new values, the owner would drop a replaced version and not get its replacement, which may never reach a disk ([GET-2]).
+    // The owner would refuse a repair that lacks one of its new values ([GET-2], [VER-26]).
     if (versions.length < lacking.length) continue;
     out.mark('read-repair');
     out.send(node, {
