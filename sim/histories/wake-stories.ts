@@ -118,9 +118,31 @@ const visitsTo = (items: number): Story =>
     }
   });
 
+/** The keeper is the only owner. With `areKnown`, it has read the keys of the gets, and must still read the other keys of the puts. */
+const getsAfterPuts = (areKnown: boolean): Story =>
+  kept(async (world) => {
+    const founder = await world.open(await world.found(), undefined, { join: 'now' });
+    const { tab, store } = await world.open(world.addDevice(), undefined, { join: 'visit' });
+    await sleep(5000);
+    await founder.tab.do(() => founder.store.leave());
+    await founder.tab.close();
+    await rested(world);
+    const keys = Array.from({ length: 12 }, (_, at) => `key ${at}`);
+    const getAll = () => Promise.all(keys.slice(0, 4).map(async (key) => (await store.get(key)).values));
+    const found = await tab.do(async () => {
+      if (areKnown) await getAll();
+      const puts = Promise.all(keys.map((key) => store.put(key, key)));
+      return (await Promise.all([getAll(), puts]))[0];
+    });
+    assert.deepEqual(found?.flat(), keys.slice(0, 4));
+  });
+
 export const wakeStories: Readonly<Record<string, Story>> = {
   '[WAKE-1] [WAKE-3] no edit beside another member loads the room': editsBeside('now'),
   '[WAKE-1] [WAKE-3] no edit beside a visitor loads the room': editsBeside('visit'),
+
+  '[ROUND-1] a keeper that has woken answers a get after the earlier put of its key': getsAfterPuts(false),
+  '[ROUND-1] a get of a loaded key does not pass a round that waits for other keys': getsAfterPuts(true),
 
   '[WAKE-5] a visit to a short list does not load the room for the edits of either side': visitsTo(5),
   '[WAKE-5] a visit to a long list does not load the room for the edits of either side': visitsTo(100),

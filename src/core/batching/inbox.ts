@@ -24,7 +24,7 @@ const COUNTS_KEPT = 256;
 interface Parts {
   readonly env: Needs<'reach'>;
   readonly replica: Replica;
-  readonly loader: Pick<EntryLoader, 'whenEachKnown'>;
+  readonly loader: Pick<EntryLoader, 'whenEachKnownInOrder'>;
   readonly answers: Pick<ReplicaAnswers, 'tellIfComplete'>;
   readonly entrance: Entrance;
   readonly mail: Mail;
@@ -89,7 +89,7 @@ export class Inbox {
     };
     // A node that has opened with a summary loads entries on demand.
     if (replica.summary === undefined) take();
-    else loader.whenEachKnown(keysIn(message), take);
+    else loader.whenEachKnownInOrder(keysIn(message), take);
     return last;
   }
 

@@ -28,6 +28,8 @@ export class EntryLoader {
   readonly #waitingForAll: (() => void)[] = [];
   /** By prefix, the work that waits for its deferred keys. */
   readonly #waitingForPrefix = new Map<string, (() => void)[]>();
+  /** Set while a message with several keys waits for them: the messages that have come since, in order. */
+  #behind: (() => void)[] | undefined;
   readonly #askFor: (prefix: string) => void;
   #isDeferred = false;
   /** Grows with each part and each entry that has come from storage. */
@@ -141,6 +143,25 @@ export class EntryLoader {
         // Checks all keys again: if the storage was opened again meanwhile, those that were known are unknown again.
         if (unknown.size === 0) this.whenEachKnown(keys, run);
       });
+  }
+
+  /** As `whenEachKnown`, for a coordinator's message. Later messages wait for it: their keys may be known sooner, and a get must not pass a put. */
+  whenEachKnownInOrder(keys: readonly string[], run: () => void): void {
+    this.inOrder(() => {
+      const behind: (() => void)[] = [];
+      this.#behind = behind;
+      this.whenEachKnown(keys, () => {
+        this.#behind = undefined;
+        run();
+        for (const next of behind) this.inOrder(next);
+      });
+    });
+  }
+
+  /** Runs this after the messages that wait in `whenEachKnownInOrder`. */
+  inOrder(run: () => void): void {
+    if (this.#behind) this.#behind.push(run);
+    else run();
   }
 
   /** Runs this when all keys of the prefix are known. */

@@ -59,8 +59,7 @@ export class ReplicaAnswers {
         if (message.type === 'store' && message.reason === 'sync')
           this.#env.events.emit('syncReceived', from, message.key);
       };
-      if (this.#replica.isOpen) take();
-      else loader.whenKnown(message.key, take);
+      loader.inOrder(() => (this.#replica.isOpen ? take() : loader.whenKnown(message.key, take)));
     });
   }
 
