@@ -76,6 +76,18 @@ test('two cuts in a row are each explained by four carts, in view and without an
   }
 });
 
+test('a short cut in which both sides only remove something is explained', async ({ cluster }) => {
+  const [{ page: one }, { page: two }] = await cluster.open(2);
+  await cluster.agreed();
+  await press(one, 'Add Honey', 'Add Eggs');
+  await expect(two.getByTestId('line-eggs')).toBeVisible();
+  const [a, b] = await cut([one, two]);
+  await press(a, 'Remove Honey');
+  await press(b, 'Remove Eggs');
+  await heal(a, b);
+  for (const page of [a, b]) await expect(page.getByTestId('merge-result')).toContainText('empty');
+});
+
 test('a tab that opens after the merge neither calls the cart empty nor explains the merge', async ({ cluster }) => {
   const [{ page: one }, { page: two }] = await cluster.open(2);
   await cluster.agreed();

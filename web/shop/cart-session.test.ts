@@ -3,6 +3,7 @@ import { WatchedKey } from '../../src/bindings/watched-key.ts';
 import { addWinsMap, ClosedError, DecodeError, OverloadedError, type Receipt } from '../../src/index.ts';
 import { FixtureStore, type Scene } from '../fixtures/fixture-store.ts';
 import { CartSession, currentMerge } from './cart-session.ts';
+import type { Split } from './meeting.ts';
 import { reasonsOf } from './merge-words.ts';
 
 const { add, emptyMap, setQuantity } = addWinsMap;
@@ -24,8 +25,8 @@ afterEach(() => {
 });
 
 /** A cart that follows its key as in the shop. */
-function cartOf(store: FixtureStore): CartSession {
-  const cart = new CartSession(store, 'main', () => undefined);
+function cartOf(store: FixtureStore, split?: () => Split | undefined): CartSession {
+  const cart = new CartSession(store, 'main', () => undefined, undefined, split);
   const versions = new WatchedKey<unknown>(store, key);
   versions.follow(() => cart.hear(versions.now()));
   return cart;
@@ -400,6 +401,26 @@ describe('versions edited apart', () => {
     expect(currentMerge(cart.state)).toBeUndefined();
     store.faults.cut(['fixturebbbbb']);
     expect(cart.state.merged).toBeUndefined();
+  });
+
+  test('are explained after a short split in which the other side has only removed something', async () => {
+    const far = { [key]: addWinsMap.remove(lemons, 'lemon') };
+    const store = new FixtureStore({ members: three, values: { [key]: [lemons] }, far });
+    // The split ends before any member counts as unreachable.
+    const [view, { members }] = [store.view.bind(store), store.view()];
+    vi.spyOn(store, 'view').mockImplementation(() => ({ ...view(), members }));
+    let split: Split | undefined;
+    const cart = cartOf(store, () => split);
+    await settled();
+    split = { own: 0, sideOf: (node) => (node === 'fixturebbbbb' ? 1 : 0) };
+    store.faults.cut(['fixturebbbbb']);
+    cart.add('pear');
+    await settled();
+    split = undefined;
+    store.faults.heal();
+    await settled();
+    expect(cart.state).toMatchObject({ merged: { isFromCut: true }, showsMerge: true });
+    expect(cart.state.merged?.sides.map(({ lines }) => lines.length)).toEqual([2, 0]);
   });
 
   test('tell a removal and its undo from a typed quantity', async () => {

@@ -291,16 +291,19 @@ export class CartSession {
   #mergeOf(carts: readonly AddWinsMap[]): Pick<CartState, 'merged' | 'showsMerge'> | undefined {
     if (performance.now() >= this.#apartUntil) this.#meeting.part(undefined);
     const split = this.#split();
-    const crosses = ({ peer, state }: NodeView['links'][number]) =>
-      state === 'open' && split?.sideOf(peer) !== split?.own;
     if (split && this.state.cut?.isOver === false) this.#meeting.learn(split);
-    // Only siblings need the view, which is costly in a large room.
-    const isSealed = split
-      ? !this.#store.view().links.some(crosses)
-      : carts.length > 1 && !this.#absences.isAnyBack(this.#store.view());
-    const met = this.#meeting.hear(this.cart, carts, isSealed);
+    const met = this.#meeting.hear(this.cart, carts, this.#isSealed(carts, split));
     const merged = met && (met.apart || !this.state.showsMerge) ? mergeView(met) : undefined;
     return merged && { merged, showsMerge: merged.apart };
+  }
+
+  /** Whether no version can have come from the other side yet. */
+  #isSealed(carts: readonly AddWinsMap[], split: Split | undefined): boolean {
+    const crosses = ({ peer, state }: NodeView['links'][number]) =>
+      state === 'open' && split?.sideOf(peer) !== split?.own;
+    if (split) return !this.#store.view().links.some(crosses);
+    // A split may end before any tab counts as lost. Only siblings need the view, which is costly in a large room.
+    return !this.#meeting.isOfSplit && carts.length > 1 && !this.#absences.isAnyBack(this.#store.view());
   }
 
   #planWriteBack(): void {

@@ -53,6 +53,11 @@ export class Meeting {
   /** The sides that have met since the last parting. */
   #sides: readonly Side[] = [];
 
+  /** Whether a split of the room has parted the tabs. It may be over. */
+  get isOfSplit(): boolean {
+    return this.#parting?.split !== undefined;
+  }
+
   /** Takes each cart that this tab shows. */
   had(cart: AddWinsMap): void {
     const last = this.#past.at(-1);
