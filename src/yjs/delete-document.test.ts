@@ -83,7 +83,16 @@ test('[YJS-14] a sweep of a slot that the deleting tab knows with further edits 
   expect((await editorOf(c)).read()).toBe('');
 });
 
-test('[YJS-14] a sweep with an edit that has missed the deletion stays', async () => {
+test('[YJS-14] a sweep after an erasure that has missed the deletion does not outlast it', async () => {
+  const { a, b, meet } = await beforeSweep('my tea', 0);
+  await within(deleteDocument(b, 'notes'));
+  (await editorOf(a)).text.delete(0, 3);
+  await rest();
+  await meet();
+  expect([(await editorOf(b)).read(), await keysIn(b)]).toEqual(['', ['yjs/notes/deleted-1']]);
+});
+
+test('[YJS-14] a sweep with an insertion that has missed the deletion stays', async () => {
   const { a, b, meet } = await beforeSweep('my tea', 3);
   await within(deleteDocument(b, 'notes'));
   const ada = await editorOf(a);

@@ -1,22 +1,22 @@
 /**
  * The note of a deletion says which updates its tab could read ([YJS-14]). Its value is a line with the names of the long updates, and then
- * a Yjs snapshot. An empty value, as up to 2.0.0, names nothing.
+ * a Yjs snapshot, of which only the insertions count. An empty value, as up to 2.0.0, names nothing.
  */
-import { type Doc, decodeSnapshotV2, encodeSnapshotV2, snapshot } from 'yjs';
-import { type Extent, unionOf } from './extent.ts';
+import { createDeleteSet, createSnapshot, type Doc, decodeSnapshotV2, encodeSnapshotV2, snapshot } from 'yjs';
+import type { Extent } from './extent.ts';
 import { limits } from './limits.ts';
 import { concatenated } from './long-update.ts';
-import { deletionsIn, insertionsUpTo } from './restores/notes.ts';
+import { insertionsUpTo } from './restores/notes.ts';
 
 export interface DeletionNote {
-  /** They include the deletions that Yjs derives, since a rewrite has those too. */
-  readonly changes: Extent;
+  readonly insertions: Extent;
   /** A part cannot be read by itself, so it is known by its name. */
   readonly longUpdates: readonly string[];
 }
 
 export function encodeNote(doc: Doc, longUpdates: readonly string[]): Uint8Array {
-  const note = concatenated([new TextEncoder().encode(`${longUpdates.join(' ')}\n`), encodeSnapshotV2(snapshot(doc))]);
+  const insertions = encodeSnapshotV2(createSnapshot(createDeleteSet(), snapshot(doc).sv));
+  const note = concatenated([new TextEncoder().encode(`${longUpdates.join(' ')}\n`), insertions]);
   return note.length <= limits.noteBytes ? note : new Uint8Array();
 }
 
@@ -25,9 +25,8 @@ export function decodeNote(note: Uint8Array): DeletionNote | undefined {
   const end = note.indexOf('\n'.charCodeAt(0));
   if (end < 0) return undefined;
   try {
-    const { sv, ds } = decodeSnapshotV2(note.subarray(end + 1));
     return {
-      changes: unionOf([insertionsUpTo(sv), deletionsIn(ds)]),
+      insertions: insertionsUpTo(decodeSnapshotV2(note.subarray(end + 1)).sv),
       longUpdates: new TextDecoder().decode(note.subarray(0, end)).split(' '),
     };
   } catch {
