@@ -110,18 +110,18 @@ export async function purge(log: Log, isTight: boolean): Promise<void> {
 
 /** Writes these records of the log again, without the rows of these keys. Resolves with their number. */
 async function strip(log: Log, records: readonly LogRecord[], keys: ReadonlySet<string>): Promise<number> {
-  const left = new Map(records.map((record) => [record, record.rows.filter(({ key }) => !keys.has(key))]));
+  const left = new Map(records.map(({ key, rows }) => [key, rows.filter((row) => !keys.has(row.key))]));
   // The next opening would take their rows for newer than those in the segments.
   const doubtful = [...log.doubtful];
   await writeAtOnce(log.database, ['entries', 'spares', 'damaged'], true, (transaction) => {
     for (const key of [...doubtful, ...records.map(({ key }) => key)]) deleteRecords(transaction, key);
     log.damage.storeWith(transaction);
-    for (const [{ key }, rows] of left) if (rows.length > 0) log.add(transaction, key, rows, log.damage.note);
+    for (const [key, rows] of left) if (rows.length > 0) log.add(transaction, key, rows, log.damage.note);
   });
   for (const key of doubtful) log.doubtful.delete(key);
   for (const { key } of records) log.damaged.delete(nameOf(key));
   log.records = log.records
-    .map((record) => ({ key: record.key, rows: left.get(record) ?? record.rows }))
+    .map(({ key, rows }) => ({ key, rows: left.get(key) ?? rows }))
     .filter(({ key, rows }) => rows.length > 0 || log.damaged.has(nameOf(key)));
   return records.length;
 }

@@ -157,9 +157,8 @@ test.for(seeds)('[STO-41] [STO-43] the log equals a Map through kills, refusals 
   let isFlaky = true;
   refuseIf(() => --left < 0 || (isFlaky && below(8) === 0));
 
-  async function edit(count: number): Promise<void> {
+  async function edit(count: number, some = below(2) ? keys : keys.slice(395, 405)): Promise<void> {
     const after = new Map(model);
-    const some = below(2) ? keys : keys.slice(395, 405);
     const writes = Array.from({ length: count }, () => {
       const key = pick(some);
       const kept = after.get(key)?.live.filter(() => below(2)) ?? [];
@@ -176,6 +175,15 @@ test.for(seeds)('[STO-41] [STO-43] the log equals a Map through kills, refusals 
     if (!isStored) return;
     model.clear();
     for (const [key, entry] of after) model.set(key, entry);
+  }
+
+  /** Short records, which are too light for a compaction. So two sweeps rewrite them, in several steps. */
+  async function trickle(): Promise<void> {
+    for (const records of [30, 10]) {
+      for (let at = 0; at < records; at++) await edit(3, keys.slice(380, 420));
+      await rest();
+    }
+    await peek(name, async (data) => expect(await lostIn(data)).toEqual([]));
   }
 
   /** The keys that lack their entry or a value. Any other difference fails. */
@@ -219,7 +227,8 @@ test.for(seeds)('[STO-41] [STO-43] the log equals a Map through kills, refusals 
 
   for (let step = 0; step < 80; step++) {
     const choice = below(20);
-    if (choice < 9) await edit(pick([1, 1, 3, 30, 500]));
+    if (choice < 2) await trickle();
+    else if (choice < 9) await edit(pick([1, 1, 3, 30, 500]));
     else if (choice < 13) vi.advanceTimersByTime(pick([1000, 10_000]));
     else if (choice < 16) expect(await has((read) => storage.read(read), pick(keys))).toBe(true);
     else if (choice < 17) await peek(name, async (data) => expect(await lostIn(data)).toEqual([]));
@@ -513,6 +522,16 @@ test('[STO-46] a delete takes its values out of a long log and their segment, an
   const entries = await entriesOf(await reopen());
   for (const { key, entry } of edits) expect(entries.get(key)).toEqual(entry);
   expect(entries.get(second.key)?.live[0]?.size).toBe(1);
+});
+
+test('[STO-46] a sweep brings back no row that an earlier sweep of several steps has taken', async () => {
+  const [firsts, seconds] = [keysOf('own/a', 20), keysOf('own/b', 20)];
+  for (const [at, key] of firsts.entries()) await write([writeOf(key, 10), writeOf(seconds[at] ?? '', 10)]);
+  for (const keys of [firsts, seconds]) {
+    await write(keys.map((key) => writeOf(key)));
+    await rest();
+  }
+  expect([...(await entriesOf(await reopen())).values()].flatMap(({ live }) => live)).toEqual([]);
 });
 
 const noteUpTo = (upTo: number): Write => ({
