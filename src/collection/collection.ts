@@ -37,8 +37,8 @@ import { type Change, CollectionModel, checkPending } from './editing/model.ts';
 import { laterId, newIdAfter } from './editing/new-id.ts';
 import { inverseOf } from './editing/undo.ts';
 import type { InvalidItemError } from './errors.ts';
+import { isLossOf } from './item/field.ts';
 import { minVersionId } from './item/markers.ts';
-import { deviceOf } from './item/stamp.ts';
 import { type Fields, fieldOf, isSameJson } from './json.ts';
 import { ConflictList, type Conflicts } from './list/conflict-list.ts';
 import { consoleReport } from './list/console-report.ts';
@@ -187,12 +187,12 @@ export class LiveCollection<T> implements Collection<T, Fields> {
           id,
           field,
           winner: fieldOf(this.#driver.model.items.get(id) ?? {}, field),
-          losers: losers.map(({ value, origin }) => ({ value, isOwn: deviceOf(origin.editor) === this.#device })),
+          losers: losers.map((loser) => ({ value: loser.value, isOwn: isLossOf(this.#device, loser) })),
         })),
       keep: (id, choices) => {
         const fields = Object.fromEntries(choices.map(({ field, value }) => [field, value]));
         const read = Object.fromEntries(choices.map(({ field, drops }) => [field, drops]));
-        return this.#edit(id, () => ({ ...inspectorPatchOf(fields), read }), false);
+        return this.#edit(id, () => ({ ...inspectorPatchOf(fields), read, isChoice: true }), false);
       },
       input: (id) => this.#driver.model.items.get(id),
       siblings: (id) => this.#driver.model.rehearse(id),
@@ -289,13 +289,22 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     const { model } = this.#driver;
     const isNeedless = (): boolean =>
       model.items.has(id) || !model.isUnknown(id) || this.#markers.outdated !== undefined;
+    const endWith = (outcome: Promise<Outcome> | undefined): void => {
+      if (outcome === undefined) return this.#pending.succeed(call, undefined);
+      outcome.then(
+        (receipt) => this.#pending.succeed(call, receipt),
+        (error: unknown) => this.#pending.fail(call, error),
+      );
+      this.#pending.shown(call);
+      this.#writes.skip(call);
+    };
     if (isNeedless()) {
       model.markSeeded(id);
       if (!model.hasEdits(id)) void this.#markers.markIfDeleted(id);
-      return this.#pending.succeed(call, undefined);
+      return endWith(this.#seeds.follow(id));
     }
     return andThen(this.#lens.plan(id, given, undefined), ({ edit, valid }) => {
-      if (edit.kind !== 'seed' || isNeedless()) return this.#pending.succeed(call, undefined);
+      if (edit.kind !== 'seed' || isNeedless()) return endWith(this.#seeds.follow(id));
       const put = (seed: Edit): Promise<Outcome> => {
         const inner = this.#pending.add(id, this.#writes.begin(call.key, 'change', this.#driver));
         inner.isInner = true;
@@ -304,13 +313,9 @@ export class LiveCollection<T> implements Collection<T, Fields> {
         );
         return inner.promise;
       };
-      this.#seeds.show(id, edit, put).then(
-        (outcome) => this.#pending.succeed(call, outcome),
-        (error: unknown) => this.#pending.fail(call, error),
-      );
+      const outcome = this.#seeds.show(id, edit, put);
       this.#publish(id, valid);
-      this.#pending.shown(call);
-      this.#writes.skip(call);
+      endWith(outcome);
     });
   }
 

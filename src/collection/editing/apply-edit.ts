@@ -15,6 +15,7 @@ import {
 } from '../item/item.ts';
 import { readItem } from '../item/item-format.ts';
 import { noteSeen } from '../item/seen.ts';
+import { deviceOf } from '../item/stamp.ts';
 import type { Migrate } from '../item/upgrade.ts';
 import { checksumText, type Fields, fieldOf, isIdenticalJson, isSameJson } from '../json.ts';
 import {
@@ -32,6 +33,7 @@ import {
   type Author,
   addElement,
   copyDefault,
+  dropLosers,
   incrementField,
   noteRemoval,
   removeElement,
@@ -190,6 +192,8 @@ function assign(item: Item, name: string, value: unknown, edit: Edit & FieldsEdi
   if (retracted !== undefined && retractElement(item, name, retracted, author)) return;
   const [field, seen] = [fieldIn(item, name), seenField(item, name, author)];
   const [present = [], shown] = [shownIn(field), shownIn(seen)];
+  const drops = edit.isChoice && isIdenticalJson(value, shown) ? fieldOf(edit.read ?? {}, name) : undefined;
+  if (drops && dropLosers(item, name, drops, author)) return;
   if (Array.isArray(value) && Array.isArray(present) && appends(edit, name)) {
     copyDefault(item, name, author);
     return addElement(item, name, 'append', value.at(-1), author);
@@ -208,8 +212,11 @@ function assign(item: Item, name: string, value: unknown, edit: Edit & FieldsEdi
   const mayBeUnread = edit.overtakes?.includes(name)
     ? edit.base !== undefined || !parts.every(author.made)
     : !writesOf(field).every(author.saw);
-  if (last && mayBeUnread && shown !== undefined)
-    losers.unshift({ value: shown, origin: last.stamp, ...(last === write && { stamp: last.stamp }) });
+  if (last && mayBeUnread && shown !== undefined) {
+    // With this put's stamp, the conflict says that the device has replaced its own value.
+    const isOwn = edit.isBlind && deviceOf(last.stamp.editor) === deviceOf(author.stamp.editor);
+    losers.unshift({ value: shown, origin: last.stamp, ...(last === write && !isOwn && { stamp: last.stamp }) });
+  }
   writeField(item, name, 'edit', value, author, losers.filter(isUnread));
 }
 

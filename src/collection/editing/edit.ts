@@ -47,6 +47,8 @@ export type Edit = (
   readonly overtakes?: readonly string[];
   /** The conflicts that the application has read. A write of their field ends them ([COLL-6]). */
   readonly read?: Readonly<Record<string, readonly unknown[]>> | undefined;
+  /** Of a patch: whether a user has chosen between the values of a conflict. If she keeps the one that shows, it is not written again. */
+  readonly isChoice?: boolean;
   /** Of a set: whether the application saw no item. The set is a creation, also if the tab has the item by the time of the put ([COLL-47]). */
   readonly creates?: boolean;
   /** Set for an undo or a redo: the siblings that the tab had before the edit that it takes back. It leaves later writes alone. */

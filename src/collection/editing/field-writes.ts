@@ -2,7 +2,16 @@
 import { checksumsOf, elementChecksum, keptOf } from '../item/arrays.ts';
 import { countedIn } from '../item/count-since.ts';
 import { incremented, noIncrements, totalOf } from '../item/counter.ts';
-import { additionsOf, type Field, fieldIn, type Loser, losersOf, shownIn, writesOf } from '../item/field.ts';
+import {
+  additionsOf,
+  type Field,
+  fieldIn,
+  type Loser,
+  losersOf,
+  shownIn,
+  withChanges,
+  writesOf,
+} from '../item/field.ts';
 import {
   type Addition,
   type Entry,
@@ -59,6 +68,20 @@ export function keepLosers(item: Item, name: string, losers: readonly Loser[], a
     .filter(isNew)
     .map(({ value, origin, stamp = author.stamp }): Entry => ({ kind: 'lost', stamp, origin, value }));
   setEntries(item, name, [...entries, ...lost]);
+}
+
+/** Drops the writes and conflicts with these values, and leaves the write that shows. Returns false if one of them is still a conflict. */
+export function dropLosers(item: Item, name: string, values: readonly unknown[], author: Author): boolean {
+  const field = seenField(item, name, author);
+  const isDropped = (value: unknown): boolean => values.some((each) => isSameJson(each, value));
+  const rivals = writesOf(field).slice(1);
+  const dropped: Entry[] = [
+    ...rivals.filter((write) => isUsers(write) && isDropped(withChanges(field, write))),
+    ...field.entries.filter((entry) => entry.kind === 'lost' && isDropped(entry.value)),
+  ];
+  replace(item, name, author, (entry) => dropped.includes(entry));
+  noteRemoval(item, author);
+  return !losersOf(seenField(item, name, author)).some(({ value }) => isDropped(value));
 }
 
 /** Replaces the value with its changes. Undefined removes the field. `unread`: the values that stay as conflicts. */

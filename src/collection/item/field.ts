@@ -13,7 +13,7 @@ import {
   type Write,
   writeKinds,
 } from './item.ts';
-import { compareStamps, type Stamp } from './stamp.ts';
+import { compareStamps, deviceOf, type Stamp } from './stamp.ts';
 
 export interface Field {
   readonly entries: readonly Entry[];
@@ -89,6 +89,10 @@ export interface Loser {
   /** Set if the value is one entry of its field. A conflict keeps that stamp. */
   readonly stamp?: Stamp;
 }
+
+/** Whether the device has written the value, and no later page of its own has replaced it. */
+export const isLossOf = (device: string, { origin, stamp = origin }: Loser): boolean =>
+  deviceOf(origin.editor) === device && (stamp.editor === origin.editor || deviceOf(stamp.editor) !== device);
 
 /** The write that shows and the changes on top of it, as far as users have made them. */
 export const usersPartOf = (field: Field): Entry[] =>

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { itemConflictsOf } from '../../store/internals.ts';
 import { heal, isolate, nobody, ring, until, within } from '../../store/store.fixture.ts';
 import { tea, todosOf } from '../collection.fixture.ts';
+import { openLiveCollection } from '../open-collection.ts';
 
 test.each(['gin', 'rum'])('an element finds a conflict, and ends it by keeping %s', async (kept) => {
   const { opened: all, a, b } = await ring(2);
@@ -30,4 +31,43 @@ test.each(['gin', 'rum'])('an element finds a conflict, and ends it by keeping %
   changed.mockClear();
   await ada.close();
   expect([ofAda.collections, changed.mock.calls.length]).toEqual([[], 1]);
+});
+
+test('keeping the value that has won takes back no concurrent edit of it', async () => {
+  const { opened: all, a, b } = await ring(2);
+  const [ada, ben] = [await todosOf(a), await todosOf(b)];
+  await within(ada.set('one', tea));
+  await until(() => ben.get('one') !== undefined);
+  async function apart(...edits: (() => Promise<unknown>)[]): Promise<void> {
+    isolate(all, a);
+    for (const edit of edits) await within(edit()).then(() => vi.advanceTimersByTimeAsync(10));
+    heal(all);
+    await vi.advanceTimersByTimeAsync(30_000);
+  }
+  await apart(
+    () => ada.patch('one', { title: 'gin' }),
+    () => ben.patch('one', { title: 'rum' }),
+  );
+  const { keep } = itemConflictsOf(a).collections[0] ?? nobody();
+  await apart(
+    () => ben.patch('one', { title: 'dark rum' }),
+    () => keep('one', [{ field: 'title', value: 'rum', drops: ['gin'] }]),
+  );
+  for (const todos of [ada, ben]) expect([todos.get('one')?.title, todos.conflicts('one')]).toEqual(['dark rum', {}]);
+});
+
+test('[COLL-20] a value that a component of its own device has replaced is a conflict, but no lost edit', async () => {
+  const { a, b } = await ring(2);
+  async function visit(store: typeof a, page: string) {
+    const list = await within(openLiveCollection(store, 'ui/', {}));
+    await vi.advanceTimersByTimeAsync(2000);
+    await within(list.setUnseen('last', { page }));
+    const losers = itemConflictsOf(store).all()[0]?.losers;
+    await within(list.close());
+    return losers;
+  }
+  await visit(a, 'home');
+  expect(await visit(a, 'cart')).toEqual([{ value: 'home', isOwn: false }]);
+  await visit(b, 'help');
+  expect(await visit(a, 'help')).toContainEqual({ value: 'cart', isOwn: true });
 });

@@ -129,6 +129,19 @@ test('[COLL-14] a seed on a slow line resolves with undefined when the list show
   expect([await within(list.seed('1', { ...tea })), list.get('1')]).toEqual([undefined, { title: 'rum' }]);
 });
 
+test('[COLL-14] a second seed resolves only with the first, so an edit that awaits it brings no deleted item back', async () => {
+  const { store, other, line } = await slowPair(0, 0, { join: 'visit' });
+  const ofHost = await within(openCollection(other, 'todo/'));
+  await within(ofHost.seed('1', { visits: 0 }));
+  await within(ofHost.delete('1'));
+  line.ms = 2500;
+  const list = await within(openCollection(store, 'todo/'));
+  const visit = () => list.seed('1', { visits: 0 }).then(() => list.increment('1', 'visits'));
+  const outcomes = await within(Promise.allSettled([visit(), visit()]), 30_000);
+  expect(outcomes).toMatchObject([{ reason: { name: 'MissingItemError' } }, { reason: { name: 'MissingItemError' } }]);
+  expect([list.get('1'), ofHost.get('1')]).toEqual([undefined, undefined]);
+});
+
 test('[COLL-14] if two devices seed an item at once, not both hear that it was written before', async () => {
   const { a, b } = await ring(2);
   const lists = [await todosOf(a), await todosOf(b)];

@@ -17,6 +17,7 @@ export class Seeds {
   readonly #driver: CollectionDriver;
   readonly #markers: MarkerWriter;
   readonly #waiting = new Map<string, Waiting>();
+  readonly #outcomes = new Map<string, Promise<Outcome>>();
 
   constructor(driver: CollectionDriver, markers: MarkerWriter) {
     this.#driver = driver;
@@ -28,11 +29,19 @@ export class Seeds {
     const { model } = this.#driver;
     const seed = { ...given, time: Date.now() };
     model.showSeed(id, seed.fields, seed.time);
-    return this.#settle(id, () => put(seed)).finally(() => {
+    const outcome = this.#settle(id, () => put(seed)).finally(() => {
       this.#waiting.delete(id);
+      this.#outcomes.delete(id);
       model.hideSeed(id);
       this.#driver.publish();
     });
+    this.#outcomes.set(id, outcome);
+    return outcome;
+  }
+
+  /** For a further seed of an id whose seed has not settled yet. It writes nothing, and ends with that one. */
+  follow(id: string): Promise<Outcome> | undefined {
+    return this.#outcomes.get(id)?.then(() => undefined);
   }
 
   edited(id: string, outcome: Promise<Outcome>): void {

@@ -16,7 +16,7 @@ export interface ItemConflict {
   readonly field: string;
   /** The value that shows; undefined if the item lacks the field. */
   readonly winner: unknown;
-  /** Latest first, and at least one. `isOwn`: whether this device has written the value. */
+  /** Latest first, and at least one. `isOwn`: whether this device has written the value, and has not replaced it by itself. */
   readonly losers: readonly { readonly value: unknown; readonly isOwn: boolean }[];
 }
 
