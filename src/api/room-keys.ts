@@ -2,6 +2,9 @@
 
 export const roomKeys = 'tabring.room/';
 
+/** The stored prefix of the records of a sealed room's data keys. Applications never meet them. */
+export const keyRecords = `${roomKeys}keys/`;
+
 /** Whether a listing or a watch of this prefix leaves the key out. */
 export const isHidden = (key: string, prefix = ''): boolean => key.startsWith(roomKeys) && !prefix.startsWith(roomKeys);
 

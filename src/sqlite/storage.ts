@@ -5,6 +5,7 @@
  * batches of a turn are one transaction.
  */
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
+import { keyRecords } from '../api/room-keys.ts';
 import { utf8Of } from '../core/basics/utf8.ts';
 import { isChunk } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
@@ -330,12 +331,12 @@ export class SqlStorage implements StoragePort {
   }
 
   /**
-   * Writes without values get twice the limit: a room that is full must still take deletions, and changes of its ring. Chunks get nine
-   * tenths, so that a file which does not fit stops no edit.
+   * Writes without values, and records of data keys, get twice the limit: a room that is full must still take deletions, changes of its
+   * ring, and revocations ([SEAL-8]). Chunks get nine tenths, so that a file which does not fit stops no edit.
    */
   #checkLimit(writes: readonly Write[], before: number, after: number): void {
     const keys = writes.flatMap((write) => (write.kind === 'key' && write.values.length > 0 ? [write.key] : []));
-    const share = keys.length === 0 ? 2 : keys.some(isChunk) ? 0.9 : 1;
+    const share = keys.every((key) => key.startsWith(keyRecords)) ? 2 : keys.some(isChunk) ? 0.9 : 1;
     const isRefused = after > before && after > this.#maxBytes * share;
     if (isRefused || after < before) this.isAtLimit = isRefused;
     if (!isRefused) return;

@@ -59,10 +59,11 @@ export async function rotateSecret(transport: TransportPort): Promise<string> {
 export async function revokeSecret(
   transport: TransportPort,
   hasKeeper: boolean,
+  unsynced: Pick<ReadonlySet<string>, 'has'>,
   records?: KeyRecords,
 ): Promise<string> {
   if (transport.revoke === undefined) throw new TypeError(withoutSecret);
   const secret = withNewDataKey(await successorAt(transport));
-  await records?.storeUnder(partsOf(secret)?.dataKey ?? '');
+  await records?.storeUnder(partsOf(secret)?.dataKey ?? '', (name) => hasKeeper && unsynced.has(name));
   return transport.revoke(secret, hasKeeper);
 }

@@ -333,7 +333,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       revocation: () => transport.revocation?.(),
       revoke: async () => {
         this.#checkWritable('invitation');
-        const secret = await revokeSecret(transport, keepersIn(this.view()).length > 0, keyRecords);
+        const hasKeeper = keepersIn(this.view()).length > 0;
+        const secret = await revokeSecret(transport, hasKeeper, this.#parts.attachments.unsynced(), keyRecords);
         // In a browser, the room's record causes this, also after a reload. A store that has closed meanwhile still owes the secret.
         if (!setAside) await driver.request({ kind: 'witnesses-lost' }).catch(() => undefined);
         return secret;

@@ -12,7 +12,7 @@ import { chacha20 } from '@noble/ciphers/chacha.js';
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { roomKeys } from '../../api/room-keys.ts';
+import { keyRecords } from '../../api/room-keys.ts';
 import { borrowedUtf8Of } from '../../core/basics/utf8.ts';
 import { allFiles } from '../../core/file-keys.ts';
 import { limits } from '../../core/limits.ts';
@@ -27,9 +27,6 @@ export interface Names {
   /** Whether a key with this prefix may have another stored name than its own. */
   hides(prefix: string): boolean;
 }
-
-/** The stored prefix of the records of a sealed room's data keys. Applications never meet them. */
-export const keyRecords = `${roomKeys}keys/`;
 
 export const plainNames: Names = {
   stored: (key) => key,

@@ -5,11 +5,11 @@
  * The invariant: no record is written under a recovered data key, since a device that was shut out may know that one.
  */
 import type { TransportPort } from '../../api/ports.ts';
+import { keyRecords } from '../../api/room-keys.ts';
 import { jsonBytes } from '../../core/basics/utf8.ts';
 import type { ClientReply } from '../../core/client-requests.ts';
 import { type KeyState, nothing, type Version } from '../../core/dynamo/version/state.ts';
 import type { DataKey, DataKeys } from '../../room/sealed/data-keys.ts';
-import { keyRecords } from '../../room/sealed/names.ts';
 import { openWith, sealWith } from '../../room/sealed/sealing.ts';
 import type { Driver } from '../../runtime/driver.ts';
 import { parseJson } from '../../wire/validation/parse.ts';
@@ -17,6 +17,9 @@ import * as v from '../../wire/validation/valibot.ts';
 
 /** In ms. A value waits so long for its data key, unless the records are known to be complete. */
 const loadMs = 4000;
+
+/** A revocation writes its record up to `attempts` times, and each time waits `ms` for the keeper to confirm it. */
+const handOver = { attempts: 4, ms: 1000 };
 
 const record = v.array(v.pipe(v.string(), v.regex(/^[\w-]{43}$/)));
 
@@ -62,10 +65,18 @@ export class KeyRecords {
 
   /**
    * Stores all known keys under the one that a revocation is about to bring. Afterwards, this device might close before it has a link again.
-   * Never rejects: the lost device must be shut out even if the room is full, and each member that knows the keys stores them later.
+   * So it waits while the keeper lacks the record. A full keeper refuses a whole commit, and the record may have shared one with other values.
+   * Never rejects: the lost device must be shut out even if the record stays unsynced, and each member that knows the keys stores them later.
    */
-  async storeUnder(dataKey: string): Promise<void> {
-    if (dataKey !== '') await this.#complete(this.#keys.of(dataKey));
+  async storeUnder(dataKey: string, keeperLacks: (name: string) => boolean): Promise<void> {
+    if (dataKey === '') return;
+    const key = this.#keys.of(dataKey);
+    const isDone = (): boolean => !keeperLacks(nameOf(key));
+    for (let attempt = 0; attempt < handOver.attempts; attempt++) {
+      await this.#write(key);
+      if (!isDone()) await this.#driver.until(isDone, handOver.ms).catch(() => undefined);
+      if (isDone()) return;
+    }
   }
 
   #watch(): void {
@@ -115,8 +126,16 @@ export class KeyRecords {
   /** Writes the key's record if that lacks a known key, as after two branches of the room were joined. */
   async #complete(key: DataKey): Promise<void> {
     const listed = this.#listedUnder(key);
-    const known = this.#keys.later().flatMap(({ text }) => (text === key.text ? [] : text));
-    if (known.every((text) => listed.includes(text))) return;
+    if (this.#otherThan(key).some((text) => !listed.includes(text))) await this.#write(key);
+  }
+
+  #otherThan(key: DataKey): string[] {
+    return this.#keys.later().flatMap(({ text }) => (text === key.text ? [] : text));
+  }
+
+  async #write(key: DataKey): Promise<void> {
+    const known = this.#otherThan(key);
+    if (known.length === 0) return;
     const name = nameOf(key);
     const value = sealWith(key, 'sealed keys', name, jsonBytes(known));
     const { seen, live } = this.#states.get(name) ?? nothing;

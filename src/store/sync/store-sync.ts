@@ -3,12 +3,12 @@
 import { isReplaced } from '../../api/link-replaced.ts';
 import { checkNames } from '../../api/options.ts';
 import type { TransportPort } from '../../api/ports.ts';
+import { keyRecords } from '../../api/room-keys.ts';
 import { abortable } from '../../async/abortable.ts';
 import { isSignal } from '../../async/on-abort.ts';
 import { Subscribers } from '../../async/subscribers.ts';
 import { keeperZone } from '../../core/dynamo/ring/kept.ts';
 import type { SyncView } from '../../core/view.ts';
-import { keyRecords } from '../../room/sealed/names.ts';
 import type { Sync, SyncDevice, SyncState } from './api.ts';
 import type { UnsyncedKeys } from './unsynced-keys.ts';
 
