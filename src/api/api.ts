@@ -113,7 +113,8 @@ export interface StoreOptions<T> {
    * the keeper needs a token, pass that, or a function that gets one for each request. `openSync` says how it goes.
    *
    * 'auto' is like true if the server has a keeper, but asks only at the room's first write. Without a keeper, other devices make a write synced.
-   * Default: 'auto' with a secret of `createSealedSecret()` that hides names, else false.
+   * Default: 'auto' with a secret of `createSealedSecret()` that hides names, else false. With that default, other devices make a write
+   * synced until the keeper has the room, and a keeper that takes no new room raises no alarm.
    */
   keep?: boolean | 'auto' | (string & {}) | (() => string | undefined | Promise<string | undefined>) | undefined;
   /** How values become bytes; default: values are bytes. `json<T>()` is a codec for JSON. */

@@ -131,6 +131,7 @@ function careForKeeper(parts: StoreParts, wish: KeepWish): KeeperCare {
     transport: parts.host.ports.transport,
     now: () => parts.driver.deadlines.now(),
     reachesKeeper: () => parts.node.syncView().others.some(isKeeper),
+    needsKeeper: () => parts.node.syncView().by !== 'devices',
     refusedCopies: () => parts.node.syncView().keeperRefusals,
     closed: parts.driver.closed,
     unsynced: () => parts.attachments.unsynced().size,

@@ -17,7 +17,7 @@ import { type StoreHost, volatileStorages } from '../runtime/host.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { isWellFormed } from '../wire/text.ts';
 import { isToken } from './keeper/keep.ts';
-import { isWished, type KeepWish } from './keeper/keeper-care.ts';
+import { byDefault, isAuto, isWished, type KeepWish } from './keeper/keeper-care.ts';
 import { lacking, missingOf } from './required-features.ts';
 import { serverOfPage } from './server-of-page.ts';
 import { checkQuorums } from './validation.ts';
@@ -40,7 +40,7 @@ export function nodeOptionsOf(
   // The node's writes would be named after this id, and no other node would take them ([VER-1]).
   if (!isStoreId(storeId)) throw new StorageError('the storage must give a store id of 12 characters a-z2-7');
   const self = node ?? nodeIdOf(storeId);
-  const syncedBy = isWished(keep) && keep !== 'auto' ? 'keeper' : 'devices';
+  const syncedBy = isWished(keep) && !isAuto(keep) ? 'keeper' : 'devices';
   const isVolatile = volatileStorages.has(ports.storage);
   return {
     ...defaultOptions,
@@ -192,6 +192,7 @@ export function settingsOf(options: StoreOptions<unknown>): StoreSettings {
   const { weight, durability, underQuorum, join } = { ...defaultOptions, ...options };
   // Without a server, no other device can come.
   const invited = options.invited === true && options.signaling !== false;
+  const keep = keepWishOf(options);
   return {
     weight,
     replication: replicationOf(replication),
@@ -201,7 +202,7 @@ export function settingsOf(options: StoreOptions<unknown>): StoreSettings {
     membersAtOnce,
     invited,
     zone,
-    keep: keepWishOf(options),
+    keep: keep === 'auto' && options.keep !== 'auto' ? byDefault : keep,
   };
 }
 

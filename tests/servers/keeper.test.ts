@@ -311,6 +311,38 @@ describe('the keeper', { timeout: 180_000 }, () => {
     expect(await server.metric('tabring_keep_refused_total{reason="full"}')).toBe(1);
   });
 
+  test('[SEAL-8] a full room stores the record of a revocation before the call resolves', async () => {
+    await using server = await serve({ TABRING_KEEPER_ROOM_BYTES: '200000' });
+    await using tab = await openTab(server, { room: '~kitchen', secret: createSealedSecret() });
+    await tab.keep();
+    await revokeInvitation(tab);
+    await tab.put('name', 'kitchen');
+    await tab.keep();
+    for (const size of [20_000, 2000, 500])
+      for (let index = 0; index < 12; index++) await tab.put(`${size}/${index}`, 'x'.repeat(size));
+    await expect.poll(openSync(tab).snapshot, patience).toMatchObject({ keeper: 'full' });
+    const secret = await revokeInvitation(tab);
+    await tab.close();
+    await using invited = await openTab(server, { room: '~kitchen', secret });
+    expect((await invited.get('name')).values).toEqual(['kitchen']);
+  });
+
+  test('[SYNC-3] without the option keep, devices sync a sealed room that the keeper refuses', async () => {
+    await using server = await serve({ TABRING_KEEPER_SECRET: 'the secret of the backend' });
+    const invitation = { page: new URL(server.url), room: '~kitchen', secret: createSealedSecret() };
+    await using ann = await openNode(invitation, { codec: json(), zone: 'laptop' });
+    await ann.put('name', 'kitchen');
+    await expect.poll(() => server.log, patience).toMatch(/has refused a room \(token/);
+    await using bob = await openNode(invitation, { codec: json(), zone: 'phone' });
+    await bob.put('cart', 'tea');
+    for (const tab of [ann, bob]) {
+      await openSync(tab).whenSynced({ signal: AbortSignal.timeout(10_000) });
+      expect(openSync(tab).snapshot()).toMatchObject({ saved: 'devices', keeper: 'none' });
+      expect(tab.view().alarms).toEqual([]);
+    }
+    await revokeInvitation(ann);
+  });
+
   test('[SYNC-8] the option keep shows a refusal and a full room, and saves once the keeper takes it', async () => {
     const key = 'the secret of the backend';
     await using server = await serve({ TABRING_KEEPER_SECRET: key, TABRING_KEEPER_ROOM_BYTES: '100000' });

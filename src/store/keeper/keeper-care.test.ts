@@ -19,6 +19,7 @@ function asking() {
     transport: transport as TransportPort,
     now: () => 0,
     reachesKeeper: () => false,
+    needsKeeper: () => true,
     refusedCopies: () => 0,
     closed: new AbortController().signal,
     unsynced: () => 1,

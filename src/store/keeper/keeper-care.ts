@@ -27,12 +27,17 @@ const wait = {
   progress: 2000,
 };
 
-export type KeepWish = StoreOptions<unknown>['keep'];
+/** The default 'auto' of a sealed room. The application has asked for no keeper, so nothing waits for one until the room has it ([SYNC-3]). */
+export const byDefault = Symbol('keep by default');
+
+export type KeepWish = StoreOptions<unknown>['keep'] | typeof byDefault;
 
 interface Host {
   readonly transport: TransportPort;
   now(): number;
   reachesKeeper(): boolean;
+  /** Whether only a keeper makes a write synced. */
+  needsKeeper(): boolean;
   /** How often in a row the keeper's disk has refused this node's copies. */
   refusedCopies(): number;
   readonly closed: AbortSignal;
@@ -97,7 +102,8 @@ export class KeeperCare {
     const stillMs = this.#stillMs(isReached);
     // After a new secret, the server may say so before the linked keeper has followed.
     const isUnkept = keeper.state === 'offered' && !isReached;
-    if (isUnkept && !this.#hasToldLoss && !isReplaced(host.transport)) host.lost(isWished(this.#wish));
+    if (isUnkept && !this.#hasToldLoss && !isReplaced(host.transport))
+      host.lost(isWished(this.#wish) && this.#wish !== byDefault);
     this.#hasToldLoss = isUnkept;
     if (isReached && host.unsynced() === 0) return this.#allIsKept();
     const refusedCopies = host.refusedCopies();
@@ -122,7 +128,7 @@ export class KeeperCare {
 
   /** With 'auto', a visit without a write costs the server nothing. Other programs may wait for the keeper before they write. */
   get #isWorthKeeping(): boolean {
-    return this.#wish !== 'auto' || this.#host.unsynced() > 0;
+    return !isAuto(this.#wish) || this.#host.unsynced() > 0;
   }
 
   #allIsKept(): void {
@@ -175,7 +181,8 @@ export class KeeperCare {
     this.#replacedSecret = refusal === 'replaced' ? secret : undefined;
     const isFinal = refusal === 'replaced' || refusal === 'deleted';
     this.#askAt = isFinal ? Number.POSITIVE_INFINITY : host.now() + this.#nextDelay(isReached);
-    this.#report(error, refusal === 'quota' || refusal === 'deleted' ? refusal : undefined);
+    const isHarmless = this.#wish === byDefault && !host.needsKeeper() && isOfNewRoom(error);
+    this.#report(isHarmless ? undefined : error, refusal === 'quota' || refusal === 'deleted' ? refusal : undefined);
   }
 
   #nextDelay(isReached: boolean): number {
@@ -187,7 +194,7 @@ export class KeeperCare {
   async #token(): Promise<string | undefined> {
     const wish = this.#wish;
     const token: unknown = typeof wish === 'function' ? await wish() : wish;
-    if (wish === true || wish === 'auto' || token === undefined) return undefined;
+    if (wish === true || isAuto(wish) || token === undefined) return undefined;
     if (!isToken(token)) throw new TypeError(`it returned ${describeValue(token)}`);
     // A token often comes as the body of a response, with a line break.
     return token.trim() || undefined;
@@ -204,6 +211,11 @@ export class KeeperCare {
 }
 
 export const isWished = (wish: KeepWish): boolean => wish !== undefined && wish !== false;
+
+export const isAuto = (wish: KeepWish): boolean => wish === 'auto' || wish === byDefault;
+
+/** The refusals by which a keeper admits no further room. */
+const isOfNewRoom = (error: KeepError | undefined): boolean => ['token', 'full', 'rate'].includes(error?.reason ?? '');
 
 const noToken = (error: unknown): KeepError =>
   new KeepError(

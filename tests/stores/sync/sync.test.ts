@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Store } from '../../../src/api/api.ts';
 import type { Alive } from '../../../src/core/storage.ts';
-import { ClosedError, openCollection, openSync } from '../../../src/index.ts';
+import { ClosedError, createSealedSecret, openCollection, openSync } from '../../../src/index.ts';
 import { type CartItems, heal, isolate, newDisk, open, ring, until, within } from '../../../src/store/store.fixture.ts';
 import { keysOf, pass, Server, stateOf, synced } from '../../../src/store/sync/sync.fixture.ts';
 import { type MemoryDisk, MemoryStorage } from '../../../src/testing/memory-storage.ts';
@@ -300,6 +300,41 @@ describe('with a keeper', () => {
     expect(server.tokens).toHaveLength(1);
     await within(written);
     await until(() => stateOf(ann).saved === 'server');
+  });
+
+  test.each(['token', 'full', 'rate', 'quota'])(
+    "[SYNC-3] with a sealed room's default, devices sync despite the refusal %s, also after a reload",
+    async (refusal) => {
+      const [server, secret, disk] = [new Server(), createSealedSecret(), newDisk()];
+      server.answer = () => ({ refusal });
+      const [ann, bob] = [await server.tab({ secret }, disk), await server.tab({ secret })];
+      await within(ann.put('cart', ['tea']));
+      await synced(ann);
+      expect([server.tokens.length > 0, codesOf(ann)]).toEqual([true, []]);
+      await within(Promise.all([ann.close(), bob.close()]));
+      const again = await server.tab({ secret }, disk);
+      await pass(3000);
+      expect(stateOf(again)).toMatchObject({ saved: 'devices', unsynced: 0, keeper: 'none' });
+    },
+  );
+
+  test.each([
+    ['the keeper has had the room', {}, true],
+    ['the page passes "auto"', { keep: 'auto' }, false],
+  ])('[SYNC-3] a refused sealed room waits for the keeper if %s', async (_, options, wasKept) => {
+    const [server, secret] = [new Server(), createSealedSecret()];
+    const ann = await server.tab({ secret, ...options });
+    await server.tab({ secret });
+    if (wasKept) {
+      await within(ann.put('old', ['tea']));
+      await until(() => stateOf(ann).saved === 'server');
+      await server.stop();
+      server.isUp = true;
+    }
+    server.answer = () => ({ refusal: 'token' });
+    await within(ann.put('cart', ['tea']), 30_000);
+    await pass(30_000);
+    expect(stateOf(ann)).toMatchObject({ saved: 'device', keeper: 'refused' });
   });
 
   test('[SYNC-8] without `keep`, a store never asks for an unkept room, and a wrong `keep` is a TypeError', async () => {
