@@ -52,6 +52,7 @@ test('[COLL-17] [COLL-18] version 2 keeps the offline edits of version 1, and ca
   await expect.poll(() => newer.evaluate(() => taskList.conflicts('a'))).toEqual({ title: ['gin'] });
 
   await load(newer, { version: 2 });
+  await newer.evaluate(() => taskList.patch('b', { title: 'oat milk' }));
   await expect.poll(() => older.evaluate(() => taskList.snapshot().outdated)).toBe(true);
   await expect(older.evaluate(() => taskList.delete('a'))).rejects.toThrow('this page is outdated');
 });

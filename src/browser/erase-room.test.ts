@@ -1,5 +1,6 @@
 import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { openCollection } from '../collection/open-collection.ts';
 import { namespaceOf } from '../network/namespace.ts';
 import { FakeChannel } from '../network/signaling/channel.fixture.ts';
 import { createSecret } from '../room/secret/keys.ts';
@@ -47,6 +48,16 @@ test('unsynced writes keep a room and its open store, unless the erasure is forc
   expect(await listRooms()).toEqual([]);
   await using again = await openStore(options);
   expect((await again.get('tea')).found).toBe('never');
+});
+
+test('[COLL-18] a list that version 2 has only opened does not keep its room', async () => {
+  const options = { room: 'a', signaling: false } as const;
+  const store = await openStore(options);
+  const tasks = await openCollection(store, 'task/', { version: 2 });
+  await vi.waitFor(() => expect(tasks.snapshot().status).not.toBe('loading'));
+  await store.close();
+  await eraseRoom(options);
+  expect(await listRooms()).toEqual([]);
 });
 
 test('a room that is not there is erased, and wrong arguments are refused', async () => {

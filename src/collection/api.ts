@@ -23,7 +23,7 @@ export interface CollectionOptions<T, Input = unknown> {
   migrate?: { migrate(item: Record<string, unknown>): object }['migrate'] | undefined;
   /** The version of your application, a whole number. Default: 1. */
   version?: number | undefined;
-  /** Declares in the room that pages with a lower `version` are outdated. They then refuse edits with an OutdatedError ([COLL-18]). Default: `version`. */
+  /** Declares in the room that pages with a lower `version` are outdated. They then refuse edits with an OutdatedError ([COLL-18]). Default: `version`, from this page's first edit on. */
   minVersion?: number | undefined;
   /**
    * Default false: the opening rejects if the prefix ends in a letter or digit, or overlaps that of an open collection without this

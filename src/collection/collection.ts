@@ -526,12 +526,14 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       // An edit with `initial` passes only changes that a delete has followed.
       if (given.kind === 'set' || given.initial) pending.replaced = this.#writes.replace(call);
       if (edit.kind === 'delete') pending.finish = (receipt) => this.#deleted(call.key, change, receipt);
-      if (change.before !== change.after) this.#seeds.edited(id, pending.promise);
+      const hasChanged = change.before !== change.after;
+      if (hasChanged) this.#seeds.edited(id, pending.promise);
       this.#publish(id, valid);
       pending.forget = record?.(change);
       for (const each of [call, ...(pending.replaced ?? [])]) this.#pending.shown(each);
       // The next edit of the item has its turn within this call.
       release();
+      if (hasChanged) this.#markers.declareMinVersion();
     });
   }
 

@@ -104,8 +104,8 @@ function checkedOptions(options: CollectionOptions<unknown>): CollectionOptions<
   for (const [name, given] of Object.entries({ onError, migrate }))
     if (given !== undefined && typeof given !== 'function')
       throw new TypeError(`openCollection: ${name} must be a function, not ${describeValue(given)}`);
-  const [version = 1, minVersion = version] = [optionOf(options, 'version'), optionOf(options, 'minVersion')];
-  checkVersions('openCollection', version, minVersion);
+  const [version = 1, minVersion] = [optionOf(options, 'version'), optionOf(options, 'minVersion')];
+  checkVersions('openCollection', version, minVersion === undefined ? version : minVersion);
   const allowOverlap = optionOf(options, 'allowOverlap') ?? false;
   if (typeof allowOverlap !== 'boolean')
     throw new TypeError(`openCollection: allowOverlap must be true or false, not ${describeValue(allowOverlap)}`);

@@ -19,6 +19,8 @@ export class MarkerWriter {
   readonly #version: number;
   /** The `minVersion` that this page has yet to declare. */
   #undeclared: number | undefined;
+  /** A default `minVersion` waits for an edit, so that a page that only reads stores nothing. */
+  readonly #declaresAtOpening: boolean;
   /** Why this page may not edit. */
   outdated: OutdatedError | undefined;
 
@@ -34,7 +36,8 @@ export class MarkerWriter {
     this.#stored = stored;
     this.#failed = failed;
     this.#version = version;
-    this.#undeclared = minVersion;
+    this.#undeclared = minVersion ?? version;
+    this.#declaresAtOpening = minVersion !== undefined;
   }
 
   changed(id: string): void {
@@ -50,7 +53,10 @@ export class MarkerWriter {
   }
 
   setStatus(status: CollectionSnapshot<unknown>['status']): void {
-    if (status === 'loading') return;
+    if (this.#declaresAtOpening && status !== 'loading') this.declareMinVersion();
+  }
+
+  declareMinVersion(): void {
     const minVersion = this.#undeclared;
     this.#undeclared = undefined;
     if (minVersion && minVersion > this.#minVersion()) void this.#put(minVersionId, minVersionText(minVersion));

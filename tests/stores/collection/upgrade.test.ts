@@ -142,6 +142,26 @@ test('[COLL-18] pages below minVersion, by default the newest version, say so an
   await until(() => !old.snapshot().outdated);
 });
 
+test('[COLL-18] a default minVersion is declared with the first edit, and a given one at the opening', async () => {
+  const { a, b } = await ring(2);
+  const old = await todosOf(a, { onError: vi.fn() });
+  await within(old.set('1', tea));
+  const put = vi.spyOn(attachmentsOf(b).writes(), 'begin');
+  const newer = await todosOf(b, { version: 2 });
+  await until(() => newer.snapshot().status === 'live');
+  await expect(within(newer.patch('missing', { done: true }))).rejects.toThrow('missing');
+  await within(newer.set('1', tea));
+  const declarations = () => put.mock.calls.filter(([key]) => key === 'todo/$tabring.minVersion').length;
+  expect(declarations()).toBe(0);
+  await within(Promise.all([newer.delete('1'), newer.set('2', tea), newer.close()]));
+  expect(declarations()).toBe(1);
+  await until(() => old.snapshot().outdated);
+
+  const reader = await todosOf(a, { version: 2, onError: vi.fn() });
+  await todosOf(b, { version: 3, minVersion: 3 });
+  await until(() => reader.snapshot().outdated);
+});
+
 describe('after both versions have edited renamed fields', () => {
   const migrate: Migrate = ({ votes, tag, ...rest }) => ({ likes: votes, tags: tag ? [tag] : [], ...rest });
 
