@@ -5,6 +5,7 @@ import { expect, type Page } from '@playwright/test';
 import { applyUpdateV2, Doc, encodeStateAsUpdate } from 'yjs';
 import { templates } from '../../cli/init/templates.ts';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
+import { add } from './board.ts';
 import { unpackRelease } from './builds.ts';
 import { run, runWith } from './empty.ts';
 import { root } from './pack.ts';
@@ -534,3 +535,29 @@ test('[YJS-1] the notes store what they show, whatever line ends a text has', as
   await page.reload();
   await expect.poll(() => linesOf(page)).toEqual(lines);
 });
+
+for (const [template, button] of [
+  ['board', 'Move down'],
+  ['notes', 'Delete'],
+] as const)
+  test(`${template}: the badge reports a lost title, and no internal field`, async ({ init, ring }) => {
+    using server = await start(await init(template));
+    const [ada] = await ring.open(1, { url: `${server.url}/` });
+    const [ben] = await ring.open(1, { url: ada.page.url() });
+    await ring.agreed();
+    if (template === 'board') for (const title of ['tea', 'milk']) await add(ada, title);
+    else await ada.page.getByLabel('Title').fill('milk');
+    await expect(ben.page.getByLabel('Title').last()).toHaveValue('milk');
+    await ring.cut([ada], [ben]);
+    for (const [{ page }, text] of [
+      [ada, 'gin'],
+      [ben, 'rum'],
+    ] as const) {
+      await page.getByLabel('Title').first().fill(text);
+      if (template === 'notes') await page.getByRole('textbox', { name: 'Notes' }).pressSequentially(text);
+      await page.getByRole('button', { name: button, exact: true }).first().click();
+    }
+    await ring.heal();
+    await ring.converged();
+    await expect(badgeOf(ada.page).locator('dt')).toHaveText(['Yours (title)', 'Now (title)']);
+  });

@@ -14,9 +14,13 @@ const options = {
   ...(signaling ? { signaling: signaling !== 'false' && signaling } : {}),
 };
 
+/** If two users edit one field at once, the badge lets them choose. A position would mean nothing to them. */
+const labelField = (field: string) => field !== 'position' && field;
+
 async function onOpen(store: Store<Uint8Array>) {
+  const transfers = openTransfers(store);
   // They are in index.html, so they also work if a damaged link keeps React from starting.
-  Object.assign(document.querySelector('tabring-badge') ?? {}, { store, options, transfers: openTransfers(store) });
+  Object.assign(document.querySelector('tabring-badge') ?? {}, { store, options, transfers, labelField });
   Object.assign(document.querySelector('tabring-room-menu') ?? {}, { store, options });
   if (!options.readOnly) freeUnusedFiles(store, ['card/']).catch(console.warn); // photos that no card has named for 30 days
   Object.assign(globalThis, { tabring: store }); // for the browser's console, and for the tests

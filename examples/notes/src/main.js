@@ -8,7 +8,9 @@ import('tabring/elements').catch(console.warn); // the badge and the menu load w
 
 const options = { ...pageInvitation('notes', { sealed: true }), keep: 'auto' };
 const store = await openStore(options);
-Object.assign(document.querySelector('tabring-badge'), { store, options });
+// If two users edit one field at once, the badge lets them choose. A checksum would mean nothing to them.
+const labelField = (field) => field !== 'checksum' && field;
+Object.assign(document.querySelector('tabring-badge'), { store, options, labelField });
 Object.assign(document.querySelector('tabring-room-menu'), { store, options });
 
 const notes = await openNotes(store);

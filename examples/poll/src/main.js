@@ -11,7 +11,9 @@ import('tabring/elements').catch(console.warn); // the badge and the menu load w
 
 const options = { ...pageInvitation('poll', { sealed: true }), keep: 'auto' };
 const store = await openStore(options);
-Object.assign(document.querySelector('tabring-badge'), { store, options });
+// If two tabs of a device vote at once, the poll shows which vote counts. The badge would show only ids and indexes.
+const labelField = (field, key) => !key.startsWith('vote/') && field;
+Object.assign(document.querySelector('tabring-badge'), { store, options, labelField });
 Object.assign(document.querySelector('tabring-room-menu'), { store, options });
 
 const questions = await openCollection(store, 'question/', { schema: question });
