@@ -4,7 +4,7 @@
  */
 import { fieldIn, fieldsOf } from '../item/field.ts';
 import { withoutRecords } from '../item/format-1/upgrades.ts';
-import type { Item } from '../item/item.ts';
+import { type Item, idOf, isChange as isChangeEntry, overruledDrop } from '../item/item.ts';
 import { type Migrate, Upgrade } from '../item/upgrade.ts';
 import { differingFields, type Fields, fieldOf } from '../json.ts';
 import { collectionLimits as limits } from '../limits.ts';
@@ -76,12 +76,20 @@ function isChange(edit: Edit, name: string, shown: unknown): boolean {
 const underlyingOf = ({ supplied, fields }: Upgrade, name: string): unknown =>
   supplied.get(name) ?? fieldOf(fields, name);
 
+/** A change that has come since the edit keeps the old field, as it would in a merge. */
+function drop(item: Item, name: string, author: Author): void {
+  const [{ entries }, mark] = [fieldIn(item, name), overruledDrop(author.stamp)];
+  if (entries.filter(isChangeEntry).every(author.saw)) writeField(item, name, 'implied', undefined, author, []);
+  else if (!entries.some((entry) => idOf(entry) === idOf(mark))) item.fields.set(name, [...entries, mark]);
+}
+
 /** Stores these fields as the upgrade shows them, with its conflicts. */
 function store(item: Item, upgrade: Upgrade, names: readonly string[], author: Author): void {
   const losers = upgrade.losers();
   for (const name of names) {
     const value = fieldOf(upgrade.fields, name);
-    if (value === undefined || upgrade.converts(name)) writeField(item, name, 'implied', value, author, []);
+    if (value === undefined) drop(item, name, author);
+    else if (upgrade.converts(name)) writeField(item, name, 'implied', value, author, []);
     else if (upgrade.supplied.has(name) || !Object.hasOwn(upgrade.stored, name))
       writeUnder(item, name, 'implied', underlyingOf(upgrade, name), author);
   }

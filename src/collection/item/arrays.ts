@@ -46,6 +46,20 @@ export function withoutElement(array: unknown[], element: unknown): unknown[] {
   return keptOf(array, (other) => other !== checksum);
 }
 
+/** The union of two arrays. A new element comes before the one that follows it in `other`. */
+export function joined(array: unknown[], other: unknown[]): unknown[] {
+  const places = new Map<string, number[]>();
+  for (const [at, element] of checksumsOf(array).entries()) places.set(element, [...(places.get(element) ?? []), at]);
+  const inserted = new Map<number, unknown[]>();
+  const waiting: unknown[] = [];
+  for (const [at, element] of checksumsOf(other).entries()) {
+    const place = places.get(element)?.shift();
+    if (place === undefined) waiting.push(other[at]);
+    else if (waiting.length > 0) inserted.set(place, waiting.splice(0));
+  }
+  return array.flatMap((element, at) => [...(inserted.get(at) ?? []), element]).concat(waiting);
+}
+
 /** Whether `after` is `before` with one more element at its end ([COLL-35]). A missing field counts as empty. */
 export const isAppend = (before: unknown = [], after: unknown): after is unknown[] =>
   Array.isArray(before) &&

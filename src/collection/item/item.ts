@@ -6,6 +6,8 @@
  */
 import { canonicalOf, compareTexts, isIdenticalJson } from '../json.ts';
 import { checksumsOf, keptOf } from './arrays.ts';
+import { mergeCounters, totalOf } from './counter.ts';
+import { withInsertions } from './format-1/insertions.ts';
 import { hasReplaced, mergeSeen, nothingSeen, type Seen } from './seen.ts';
 import { compareStamps, type Stamp, stampText } from './stamp.ts';
 
@@ -125,21 +127,60 @@ export function mergeItems(items: readonly Item[]): Item {
   return merged;
 }
 
+/** One field of one sibling. */
+interface Side {
+  readonly item: Item;
+  readonly entries: readonly Entry[];
+  readonly writtenAt: number;
+  readonly byId: ReadonlyMap<string, Entry>;
+}
+
 function mergeEntries(items: readonly Item[], name: string, start: Start | undefined): Entry[] {
-  const sides = items.map((item) => {
+  const sides = items.map((item): Side => {
     const entries = item.fields.get(name) ?? [];
     const writtenAt = Math.max(0, ...entries.filter(isWrite).map(({ stamp }) => stamp.time));
     return { item, entries, writtenAt, byId: new Map(entries.map((entry) => [idOf(entry), entry])) };
   });
   const merged = new Map<string, Entry>();
-  for (const { item, byId } of sides)
+  const dropping = sides.filter(({ entries }) => entries.length > 0 && entries.every(isDrop));
+  let isRevived = false;
+  for (const own of sides) {
+    const { item, byId } = own;
+    const overruled = dropping.filter((side) => hasMissedChange(side, own, name));
     for (const [id, entry] of byId) {
       if (merged.has(id) || (entry.kind === 'default' && !isSameStart(item.start, start))) continue;
-      const lacking = sides.filter((side) => !side.byId.has(id) && !hasWriteOf(side.entries, entry));
+      const lacking = sides.filter(
+        (side) => !side.byId.has(id) && !hasWriteOf(side.entries, entry) && !overruled.includes(side),
+      );
       if (lacking.some((side) => hasReplaced(side.item, entry.stamp, side.writtenAt))) continue;
       merged.set(id, sides.flatMap((side) => side.byId.get(id) ?? []).reduce(common));
+      isRevived ||= overruled.length > 0 && isWrite(entry) && entry.value !== undefined;
     }
-  return [...merged].sort(([one], [other]) => compareTexts(one, other)).map(([, entry]) => entry);
+  }
+  const entriesOfSides = sides.map(({ byId }) => byId);
+  return [...merged]
+    .sort(([one], [other]) => compareTexts(one, other))
+    .map(([id, entry]) => {
+      if (!isWrite(entry)) return entry;
+      return isRevived && isDrop(entry)
+        ? overruledDrop(entry.stamp)
+        : withInsertions(id, entry, entriesOfSides, merged);
+    });
+}
+
+/** Whether the entry removes a field for another edit's sake, as a write under the field's new name does ([COLL-17]). */
+const isDrop = (entry: Entry): boolean => entry.kind === 'implied' && entry.value === undefined;
+
+/** A drop that hides no value. It still says that the field is an old one. */
+export const overruledDrop = (stamp: Stamp): Write => ({ kind: 'supplied', stamp, value: undefined, counted: 0 });
+
+/** No user has asked for a drop, so a concurrent change keeps the value under it. Format 1 has an increment only in its counter. */
+function hasMissedChange({ item, writtenAt }: Side, other: Side, name: string): boolean {
+  const [known, counter] = [item.counters.get(name), other.item.counters.get(name)];
+  return (
+    other.entries.some((entry) => isChange(entry) && !hasReplaced(item, entry.stamp, writtenAt)) ||
+    (counter !== undefined && totalOf(mergeCounters(known ? [known, counter] : [counter])) !== totalOf(known))
+  );
 }
 
 /** Whether `entry` remains of a write that these entries have too. A sibling that has dropped that write has ended the conflict. */

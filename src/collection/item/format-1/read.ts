@@ -17,7 +17,7 @@ import { type Entry, emptyItem, type Item, type WriteKind } from '../item.ts';
 import { hasSeen, noteSeen, seenStampsOf } from '../seen.ts';
 import { countedBySchema, readSeen, seenSchema, stampSchema, sumSchema, timeSchema } from '../seen-format.ts';
 import type { Described, Sibling } from '../sibling.ts';
-import { automaticName, foreignName, type Stamp, stampIn, stampText } from '../stamp.ts';
+import { automaticName, compareStamps, foreignName, type Stamp, stampIn, stampText } from '../stamp.ts';
 import { mergeOldItems, valuesOf } from './merge.ts';
 import {
   createdAt,
@@ -144,9 +144,10 @@ function entriesOf(old: OldItem, name: string): Entry[] {
       ...(countedBy && { countedBy }),
     }));
   if (tags && Array.isArray(shown)) entries.push(...arrayEntriesOf(shown, tags, stamp));
+  const isLastAdd = (entry: Entry): boolean => entry.kind === 'add' && compareStamps(entry.stamp, stamp) === 0;
   if (isSet(writes) && Array.isArray(shown) && old.fields.has(recordsName)) entries.push(setMark(stamp));
-  // A seed whose elements have changed is no longer a bare default, even if no element was added.
-  else if (tags && entries.some((entry) => isOfSeed(entry.stamp)))
+  // This entry says that the elements have changed, even if none was added. A seed is then no longer a bare default.
+  else if (tags && (entries.some((entry) => isOfSeed(entry.stamp)) || !(isWeak(stamp) || entries.some(isLastAdd))))
     entries.push({ kind: 'removal', stamp, checksum: '!' });
   const read = shownIn({ entries, counter });
   if (isSameJson(read, shown)) return entries;

@@ -3,7 +3,7 @@
  * and no longer has was removed. An array that was written as a whole has *wildcard* tags, which remove no other tag.
  */
 import * as v from '../../../wire/validation/valibot.ts';
-import { checksumsOf, keptOf } from '../arrays.ts';
+import { checksumsOf, joined, keptOf } from '../arrays.ts';
 import { type Stamp, stampIn, stampPattern, stampText } from '../stamp.ts';
 
 /** The sorted tags of each element, by its checksum. */
@@ -70,20 +70,6 @@ export function mergeTags(
 /** The set as an array, in the order that the oldest write has. `writes`: latest first. */
 export function elementsOf(writes: readonly ArrayWrite[], tags: Tags): unknown[] {
   return keptOf(writes.toReversed().map(elementsIn).reduce(joined), (element) => tags.has(element));
-}
-
-/** The union of two arrays. A new element comes before the one that follows it in `other`. */
-function joined(array: unknown[], other: unknown[]): unknown[] {
-  const places = new Map<string, number[]>();
-  for (const [at, element] of checksumsOf(array).entries()) places.set(element, [...(places.get(element) ?? []), at]);
-  const inserted = new Map<number, unknown[]>();
-  const waiting: unknown[] = [];
-  for (const [at, element] of checksumsOf(other).entries()) {
-    const place = places.get(element)?.shift();
-    if (place === undefined) waiting.push(other[at]);
-    else if (waiting.length > 0) inserted.set(place, waiting.splice(0));
-  }
-  return array.flatMap((element, at) => [...(inserted.get(at) ?? []), element]).concat(waiting);
 }
 
 /** A list for each element. n > 0 stands for the previous tag, n ms later, and n < 0 for −n copies of the previous list. */
