@@ -192,8 +192,8 @@ function assign(item: Item, name: string, value: unknown, edit: Edit & FieldsEdi
   if (retracted !== undefined && retractElement(item, name, retracted, author)) return;
   const [field, seen] = [fieldIn(item, name), seenField(item, name, author)];
   const [present = [], shown] = [shownIn(field), shownIn(seen)];
-  const drops = edit.isChoice && isIdenticalJson(value, shown) ? fieldOf(edit.read ?? {}, name) : undefined;
-  if (drops && dropLosers(item, name, drops, author)) return;
+  const read = readValuesOf(edit, name);
+  if (edit.isChoice && isIdenticalJson(value, shown) && dropLosers(item, name, read, author)) return;
   if (Array.isArray(value) && Array.isArray(present) && appends(edit, name)) {
     copyDefault(item, name, author);
     return addElement(item, name, 'append', value.at(-1), author);
@@ -201,7 +201,6 @@ function assign(item: Item, name: string, value: unknown, edit: Edit & FieldsEdi
   if (edit.undoes)
     return undoField(item, name, wasDefault(item, name, value, edit.undoes) ? 'default' : 'yielding', value, author);
   if (value === undefined) return writeField(item, name, 'yielding', undefined, author);
-  const read = readValuesOf(edit, name);
   const isUnread = (loser: Loser): boolean => ![value, ...read].some((each) => isSameJson(each, loser.value));
   const [losers, [write]] = [losersOf(seen), writesOf(seen)];
   const isChosen = write !== undefined && isUsers(write) && seen.entries.length === field.entries.length;
