@@ -60,6 +60,8 @@ export class DiskLoading {
       if (!this.#database.deliver(entries)) break;
       await this.#loading.ended();
     }
+    // The rest may have left out a list that has opened since its last part.
+    await this.#loading.ended();
     this.#isOver = true;
     this.#delivered.clear();
   }

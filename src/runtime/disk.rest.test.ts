@@ -73,3 +73,29 @@ test('[STO-7] the node gets the entries of a list once, and then all others', as
   await reading;
   expect(delivered).toEqual(['todo/a', 'other', 'todo/late']);
 });
+
+test('[STO-7] the node gets a list that opens while the rest is read, although the rest then has nothing left', async () => {
+  const storage = new MemoryStorage();
+  async function* list(): AsyncGenerator<StoredEntries> {
+    yield [['todo/a', { seen: [['aaaaaaaaaa', 0, [1, 1]]], live: [], hintFor: [] }]];
+  }
+  async function* rest(): AsyncGenerator<StoredEntries> {
+    yield [];
+    await new Promise<void>((complete) => disk.readFirst('todo/', { found: () => undefined, complete }));
+  }
+  const open = storage.open.bind(storage);
+  storage.open = async (onLost) => ({ ...(await open(onLost)), rest: rest() });
+  Object.assign(storage, { readPrefix: list });
+  const delivered: string[] = [];
+  const deadlines = new Deadlines(timerClock());
+  const disk = new DriverDisk(storage, deadlines, new DriverAlarms(deadlines, () => undefined), {
+    opened: () => undefined,
+    entries: (entries, hasMore) => void delivered.push(...entries.map(([key]) => key), ...(hasMore ? [] : ['end'])),
+    ended: () => undefined,
+    read: () => undefined,
+    cleared: () => undefined,
+  });
+  const opened = await disk.open();
+  await (opened.rest && disk.readRest(opened.rest));
+  expect(delivered).toEqual(['todo/a', 'end']);
+});
