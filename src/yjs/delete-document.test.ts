@@ -92,6 +92,21 @@ test('[YJS-14] a sweep after an erasure that has missed the deletion does not ou
   expect([(await editorOf(b)).read(), await keysIn(b)]).toEqual(['', ['yjs/notes/deleted-1']]);
 });
 
+test('[YJS-14] a merge of erasures outlasts a concurrent deletion, together with the new text that they erase', async () => {
+  const { a, b, meet } = await beforeSweep('tea', 0);
+  await within(deleteDocument(b, 'notes'));
+  const ada = await editorOf(a);
+  const field = ada.provider.doc.getText('field');
+  field.insert(0, `${'.'.repeat(5000)}password01234567`);
+  for (let left = 16; left >= 0; left--) {
+    await within(ada.provider.flush());
+    if (left > 0) field.delete(field.length - 1, 1);
+  }
+  await within(ada.provider.destroy());
+  await meet();
+  expect((await editorOf(b)).provider.doc.getText('field').toString().slice(4998)).toBe('..');
+});
+
 test('[YJS-14] a sweep with an insertion that has missed the deletion stays', async () => {
   const { a, b, meet } = await beforeSweep('my tea', 3);
   await within(deleteDocument(b, 'notes'));

@@ -22,7 +22,7 @@ import {
   withTrailer,
 } from '../store/extensions/trailers.ts';
 import { type DeletionNote, decodeNote, encodeNote } from './deletion-note.ts';
-import { contains, type Extent, extentOf, rangesOf, unionOf, without } from './extent.ts';
+import { contains, type Extent, extentOf, rangesOf, unionOf } from './extent.ts';
 import { limits } from './limits.ts';
 import { asRemnant, concatenated, partsOf, remnantsIn } from './long-update.ts';
 import { groupedByStamps } from './restores/stamps.ts';
@@ -101,7 +101,7 @@ export class UpdateLog {
     return this.entries().flatMap(({ updates }) => updates);
   }
 
-  /** The rewrites that have missed a deletion, and insert nothing but what it has removed ([YJS-14]). */
+  /** The rewrites that have missed a deletion, and only insert or erase what it has removed ([YJS-14]). */
   lateRewrites(): Pick<Entry, 'name' | 'keys'>[] {
     return Array.from(this.#lateRewrites, ([name, keys]) => ({ name, keys }));
   }
@@ -262,9 +262,7 @@ export class UpdateLog {
     const missed = [...this.#deletions].flatMap(([generation, notes]) => (generation > known ? notes : []));
     if (stored.key !== this.#prefix + name) return missed.some(({ longUpdates }) => longUpdates.includes(name));
     const extent = missed.length > 0 ? slotEntry(name, stored).extent() : undefined;
-    return (
-      extent !== undefined && missed.some(({ insertions }) => rangesOf(without(extent, insertions), '+').length === 0)
-    );
+    return extent !== undefined && missed.some(({ changes }) => contains(changes, extent));
   }
 
   #renew(name: string): Entry | undefined {
