@@ -158,6 +158,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     this.#seeds = new Seeds(this.#driver, this.#markers);
     this.#typed = new TypedField(
       (id) => this.#list.get(id),
+      model.items,
       this.#ender.signal,
       () => this.#subscribers.announceSoon(),
     );

@@ -4,7 +4,7 @@
  * changes the field. The invariant: the value is only shown. The stored item has passed the schema.
  */
 import type { Edit } from '../editing/edit.ts';
-import { fieldOf, frozen, isRecord } from '../json.ts';
+import { type Fields, fieldOf, frozen, isRecord, isSameJson } from '../json.ts';
 import { isSameOutput } from '../schema/same-output.ts';
 import { listenToPage } from '../surroundings.ts';
 import { type LazyMap, lazyMap } from './sorted-items.ts';
@@ -21,20 +21,27 @@ interface Typing {
   /** The field as the last keystroke has given it, and the control's text then. */
   given: unknown;
   text: string;
-  /** The field in the list after the last keystroke. */
-  listed: unknown;
+  /** The field in the model after the last keystroke. The list may still be checking it. */
+  written: unknown;
 }
 
 export class TypedField<T> {
   readonly #listed: (id: string) => T | undefined;
+  readonly #inputs: ReadonlyMap<string, Fields>;
   #input: { readonly event: Event; readonly control: Control } | undefined;
   #typing: Typing | undefined;
   #item: { readonly of: T | undefined; readonly shown: T | undefined } | undefined;
   #items: { readonly of: LazyMap<T>; readonly item: T; readonly shown: LazyMap<T> } | undefined;
 
-  /** `listed`: an item as the schema gives it. `ended` is called when the user has left the control. */
-  constructor(listed: (id: string) => T | undefined, signal: AbortSignal, ended: () => void) {
+  /** `listed`: an item as the schema gives it. `inputs`: the items before the schema. `ended` is called when the user has left the control. */
+  constructor(
+    listed: (id: string) => T | undefined,
+    inputs: ReadonlyMap<string, Fields>,
+    signal: AbortSignal,
+    ended: () => void,
+  ) {
     this.#listed = listed;
+    this.#inputs = inputs;
     const end = (): void => {
       if (this.#typing !== undefined) ended();
       this.end();
@@ -60,16 +67,16 @@ export class TypedField<T> {
         ([name, value]) => hasText(value, control.value) && !isSameOutput(value, fieldOf(shown, name)),
       ) ?? [];
     if (field === undefined) return undefined;
-    const keystroke = { given, text: control.value, listed: this.#listedField(id, field) };
+    const keystroke = { given, text: control.value, written: this.#writtenField(id, field) };
     this.#typing = Object.assign(last?.field === field ? last : { control, id, field }, keystroke);
     this.#item = undefined;
     return this.#typing;
   }
 
-  /** Call it when the list has the edit for which `note` has returned `typing`. */
+  /** Call it when the model has the edit for which `note` has returned `typing`. */
   applied(typing: object | undefined): void {
     const own = this.#typing;
-    if (own && own === typing) own.listed = this.#listedField(own.id, own.field);
+    if (own && own === typing) own.written = this.#writtenField(own.id, own.field);
   }
 
   end(): void {
@@ -95,15 +102,15 @@ export class TypedField<T> {
     return this.#items.shown;
   }
 
-  #overlaid(item: T | undefined, { id, field, given, text, listed }: Typing): T | undefined {
-    if (isSameOutput(listed, this.#listedField(id, field)))
+  #overlaid(item: T | undefined, { id, field, given, text, written }: Typing): T | undefined {
+    if (isSameJson(written, this.#writtenField(id, field)))
       return frozen(withText(item, { [field]: given }, text)) as T;
     this.end();
     return item;
   }
 
-  #listedField(id: string, field: string): unknown {
-    return fieldOf(Object(this.#listed(id)), field);
+  #writtenField(id: string, field: string): unknown {
+    return fieldOf(this.#inputs.get(id) ?? {}, field);
   }
 }
 
