@@ -113,7 +113,10 @@ export function idOf(entry: Entry): string {
   return 'checksum' in entry ? `${id} ${entry.checksum}` : id;
 }
 
-/** Commutative and idempotent, and associative unless copies of a disk have settled apart ([COLL-31]). Changes none of the items. */
+/**
+ * Commutative and idempotent. It is associative unless copies of a disk have settled apart ([COLL-31]), or a change has missed the drop of
+ * its field ([COLL-17]). Changes none of the items.
+ */
 export function mergeItems(items: readonly Item[]): Item {
   const merged: Item = {
     ...mergeSeen(items),

@@ -47,3 +47,10 @@ test('[COLL-17] a change does not bring back an old field that a user has remove
   meet(page, old.edit(add('x')), other.edit(unset('tags')));
   expect(page.conflicts).toEqual({ game: [{ tags: ['x'] }] });
 });
+
+test('[COLL-17] a change after an unset of the new field does not begin from the old value', () => {
+  const [old] = tabsWith({ votes: 10 });
+  const page = new Page(4, undefined, ({ votes, ...rest }: Fields) => ({ likes: votes, ...rest })).hear(old);
+  meet(page.call(unset('likes')).call(increment('likes', 100)), old.edit(increment('votes')));
+  expect([page.shown, page.conflicts]).toEqual([{ likes: 100 }, { likes: [11] }]);
+});

@@ -89,9 +89,11 @@ export class Upgrade {
     }
   }
 
+  /** Also if a user has unset the field, and it has changes since. */
   #isWritten(name: string): boolean {
     const [write] = writesOf(fieldIn(this.item, name));
-    return write?.value !== undefined && write.kind !== 'supplied';
+    if (write === undefined || write.kind === 'supplied') return false;
+    return write.value !== undefined || (isUsers(write) && Object.hasOwn(this.stored, name));
   }
 
   #isUsers(name: string): boolean {
