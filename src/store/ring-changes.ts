@@ -63,7 +63,13 @@ export async function revokeSecret(
   records?: KeyRecords,
 ): Promise<string> {
   if (transport.revoke === undefined) throw new TypeError(withoutSecret);
-  const secret = withNewDataKey(await successorAt(transport));
-  await records?.storeUnder(partsOf(secret)?.dataKey ?? '', (name) => hasKeeper && unsynced.has(name));
-  return transport.revoke(secret, hasKeeper);
+  const storeRecord = (secret: string): Promise<void> | undefined =>
+    records?.storeUnder(partsOf(secret)?.dataKey ?? '', (name) => hasKeeper && unsynced.has(name));
+  const proposed = withNewDataKey(await successorAt(transport));
+  // Without a server the call mostly fails, and its record would stay as an unsynced write.
+  const isOnline = transport.signaling() === 'open';
+  if (isOnline) await storeRecord(proposed);
+  const secret = await transport.revoke(proposed, hasKeeper);
+  if (!isOnline) await storeRecord(secret);
+  return secret;
 }

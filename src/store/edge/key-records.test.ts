@@ -156,6 +156,20 @@ describe.each([
   });
 });
 
+test('[SEAL-8] a revocation that reaches no server stores no record, which would count as an unsynced write', async () => {
+  const [hub, disk] = [new MemoryHub(), newDisk()];
+  const secret = withNewDataKey(withNextEpoch(createSealedSecret()));
+  const offline: Partial<TransportPort> = {
+    secret: () => secret,
+    signaling: () => 'closed',
+    revoke: () => Promise.reject(new Error('no server')),
+  };
+  const transport = Object.assign(hub.transport(), offline);
+  const ada = await open(hub, disk, { secret, ports: { ...optionsOn(hub, disk).ports, transport } });
+  await expect(within(revokeInvitation(ada))).rejects.toThrow('no server');
+  expect([recordsOn(disk), openSync(ada).snapshot().unsynced]).toEqual([[], 0]);
+});
+
 test('[SEAL-8] a device that knows the key of another branch stores it, and open lists, texts and presence then show that branch', async () => {
   const first = createSealedSecret();
   const [theirs = '', ours = ''] = [1, 2].map(() => withNewDataKey(withNextEpoch(first)));
