@@ -1,16 +1,17 @@
 // @vitest-environment happy-dom
+import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { expect, test, vi } from 'vitest';
 import { ring, until, within } from '../../store/store.fixture.ts';
 import { openCollection } from '../open-collection.ts';
 
-const slowSchema = {
+const slowSchema: StandardSchemaV1<unknown, { title: string }> = {
   '~standard': {
     version: 1,
     vendor: 'test',
     validate: (value: unknown) =>
       new Promise<{ value: { title: string } }>((resolve) => setTimeout(resolve, 200, { value })),
   },
-} as const;
+};
 
 test('a control keeps its typed text under a slow schema, while another device edits another field', async () => {
   const { a, b } = await ring(2);
