@@ -194,3 +194,31 @@ for (const engine of ['Chromium', 'Firefox'] as const) {
     expect(await alarmsIn(browser)).not.toContain('records-lost');
   });
 }
+
+for (const [trouble, count, length, isStorageFull] of [
+  ['with over 1 MiB', 100, 15_000, false],
+  ['while localStorage is full', 1, 100, true],
+] as const)
+  test(`[STO-44] in Firefox, puts at the end of the page are stored ${trouble}`, async ({ addresses }) => {
+    await using browser = await start('Firefox');
+    await openIn(browser, addresses.library);
+    const keys = keysOf('last', count);
+    await browser.call(
+      async ([keys, length, isStorageFull]) => {
+        await tabring.update('first', () => 'first words');
+        for (let size = isStorageFull ? 2 ** 22 : 0, name = 0; size >= 1 && name < 200; name++)
+          try {
+            localStorage.setItem(`${name}`, 'x'.repeat(size));
+          } catch {
+            size /= 2;
+          }
+        addEventListener('pagehide', () => {
+          for (const key of keys) void tabring.put(key, `${key} ${'x'.repeat(length)}`);
+        });
+      },
+      [keys, length, isStorageFull] as const,
+    );
+    await browser.reload();
+    await openIn(browser, addresses.library);
+    expect(await browser.call(present, ['first', ...keys])).toEqual(['first', ...keys]);
+  });

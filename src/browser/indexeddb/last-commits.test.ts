@@ -1,11 +1,12 @@
 /** A browser that drops the transactions of a page that has ended. */
 import 'fake-indexeddb/auto';
-import { deleteDB } from 'idb';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { deleteDB, openDB } from 'idb';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Dot } from '../../core/ids.ts';
 import type { Write } from '../../core/storage.ts';
 import { forgetRoom } from '../identity/room-notes.ts';
 import { removeDatabase } from './contents.ts';
+import { lastCommitsNote } from './notes.ts';
 import { storageOfTest } from './storage.fixture.ts';
 import { IdbStorage } from './storage.ts';
 import { unsyncedIn } from './unsynced.ts';
@@ -205,4 +206,37 @@ test('[STO-44] the copies of all rooms together leave the application most of lo
   expect(texts.size).toBe(1);
   await endOtherRoom('one edit', writeOf('note', 1));
   expect(texts.size).toBe(2);
+});
+
+describe('in Firefox', () => {
+  const large = () => [writeOf('a', 2, 2 ** 20), writeOf('b', 3, 2 ** 20)];
+  const note = async () => {
+    const database = await openDB(name);
+    return database.get('notes', lastCommitsNote).finally(() => database.close());
+  };
+
+  beforeEach(() => {
+    Object.assign(Error.prototype, { fileName: '' });
+    return () => void Reflect.deleteProperty(Error.prototype, 'fileName');
+  });
+
+  test('[STO-44] a copy that is too large for localStorage is a note until the next opening', async () => {
+    const begun = vi.spyOn(IDBDatabase.prototype, 'transaction');
+    const committed = vi.spyOn(IDBTransaction.prototype, 'commit');
+    vi.spyOn(IDBTransaction.prototype, 'addEventListener').mockReturnValue();
+    pagehide();
+    await begin(...large());
+    for (const { value } of begun.mock.results) if (!committed.mock.contexts.includes(value)) value.abort();
+    vi.restoreAllMocks();
+    expect([texts.size, typeof (await note())]).toEqual([0, 'string']);
+    expect((await unsyncedIn(name)).states.map(({ key }) => key)).toEqual(['a', 'b', 'note', 'old']);
+    await nextPage();
+    expect([await valuesOf('a'), await valuesOf('b'), await note()]).toEqual([[2], [3], undefined]);
+  });
+
+  test('[STO-44] the note is removed when its commits have ended', async () => {
+    pagehide();
+    await write(...large());
+    expect(await note()).toBeUndefined();
+  });
 });

@@ -1,6 +1,7 @@
 /**
  * A browser may drop the transactions that are under way when their page ends. `localStorage` takes a text at once, so from `pagehide` on
- * it has a copy of those commits. The database's next owner commits what the browser has dropped ([STO-44]).
+ * it has a copy of those commits. The database's next owner commits what the browser has dropped ([STO-44]). Firefox drops every such
+ * commit, but stores a single record. So there, a copy that does not fit into `localStorage` becomes a note of the database.
  *
  * The invariant: a copy counts only until the database has its last record, or a later opening. So it never replaces a newer write.
  */
@@ -12,8 +13,9 @@ import { checksumOf } from './checksums.ts';
 import { changeOf, commit } from './commit.ts';
 import { Damage } from './damage.ts';
 import { Log } from './log.ts';
-import { readRecords } from './reading.ts';
+import { lastCommitsNote, readStoredNotes } from './notes.ts';
 import type { Row } from './rows.ts';
+import { writeAlone, writesNeedTab } from './writing.ts';
 
 const folder = 'tabring/last-commits/';
 
@@ -33,13 +35,14 @@ type Copy = Opening & Commit;
 
 /** The commits that an opening has under way. */
 export class LastCommits {
-  readonly #database: string;
+  readonly #database: IDBDatabase;
   readonly #opening: Opening;
   readonly #isEnding: () => boolean;
   readonly #commits = new Set<Commit>();
+  #hasNote = false;
 
   /** `isEnding`: whether the page has had its `pagehide`. */
-  constructor(database: string, { storeId, epoch }: Opening, isEnding: () => boolean) {
+  constructor(database: IDBDatabase, { storeId, epoch }: Opening, isEnding: () => boolean) {
     this.#isEnding = isEnding;
     this.#database = database;
     this.#opening = { storeId, epoch };
@@ -55,21 +58,42 @@ export class LastCommits {
     done.then(ended, ended);
   }
 
-  /** Replaces the copy, if the page is ending. Without a write of this device there is none, since other devices send theirs again. */
+  /** Replaces the copy, if the page is ending. */
   update(): void {
     if (!this.#isEnding()) return;
+    const { name } = this.#database;
     // If the new copy is refused, the old one would lack a later commit.
-    forgetLastCommits(this.#database);
-    const batches = [...this.#commits].flatMap((each) => each.batches);
-    const writes = batches.flatMap((batch) => batch.writes).filter((write) => write.kind === 'key');
-    const values = writes.flatMap((write) => write.values.map(([, value]) => value));
-    if (lengthOf(values) > lengthMax || writes.every(({ entry }) => entry?.serial === undefined)) return;
-    const number = Math.max(...[...this.#commits].map((each) => each.number));
-    const text = textOf({ ...this.#opening, number, batches });
-    withStorage((storage) => {
-      if (lengthOf([text, ...copiesIn(storage)]) <= lengthMax) storage.setItem(nameOf(this.#database), text);
-    });
+    forgetLastCommits(name);
+    const copy = this.#copy();
+    const needsNote = copy !== undefined && !keepInStorage(name, copy) && writesNeedTab();
+    // A full disk refuses the note as it would refuse the commits.
+    if (needsNote || this.#hasNote)
+      writeAlone(this.#database, lastCommitsNote, needsNote ? textOf(copy) : undefined).catch(() => undefined);
+    this.#hasNote = needsNote;
   }
+
+  /** Without a write of this device there is none, since other devices send theirs again. */
+  #copy(): Copy | undefined {
+    const batches = [...this.#commits].flatMap((each) => each.batches);
+    if (keyWritesOf(batches).every(({ entry }) => entry?.serial === undefined)) return undefined;
+    return { ...this.#opening, number: Math.max(...[...this.#commits].map((each) => each.number)), batches };
+  }
+}
+
+const keyWritesOf = (batches: readonly WriteBatch[]) =>
+  batches.flatMap((batch) => batch.writes).filter((write) => write.kind === 'key');
+
+/** Returns whether `localStorage` has taken the copy. */
+function keepInStorage(database: string, copy: Copy): boolean {
+  const values = keyWritesOf(copy.batches).flatMap((write) => write.values.map(([, value]) => value));
+  if (lengthOf(values) > lengthMax) return false;
+  const text = textOf(copy);
+  const isKept = withStorage((storage) => {
+    const fits = lengthOf([text, ...copiesIn(storage)]) <= lengthMax;
+    if (fits) storage.setItem(nameOf(database), text);
+    return fits;
+  });
+  return isKept ?? false;
 }
 
 const lengthOf = (parts: readonly (string | Uint8Array)[]): number =>
@@ -94,19 +118,17 @@ export const droppedRowsOf = async (database: IDBDatabase): Promise<readonly Row
   (await droppedIn(database))?.change.rows ?? [];
 
 async function droppedIn(database: IDBDatabase) {
-  const copy = withStorage((storage) => copyIn(storage.getItem(nameOf(database.name))));
-  if (copy === undefined) return undefined;
+  const inStorage = withStorage((storage) => storage.getItem(nameOf(database.name)));
+  const [inNote] = writesNeedTab() ? await readStoredNotes(database, [lastCommitsNote]) : [];
+  const copies = [inStorage, inNote].flatMap((text) => copyIn(text) ?? []);
+  if (copies.length === 0) return undefined;
   const log = new Log(database, new Damage());
-  const [[storeId, epoch]] = await Promise.all([
-    readRecords(database, [
-      ['notes', 'storeId'],
-      ['notes', 'epoch'],
-    ]),
-    log.readKeys(),
-  ]);
-  const isDropped = storeId === copy.storeId && Number(epoch) <= copy.epoch && log.lastNumber < copy.number;
+  const [[storeId, epoch]] = await Promise.all([readStoredNotes(database, ['storeId', 'epoch']), log.readKeys()]);
+  const dropped = copies.find(
+    (copy) => storeId === copy.storeId && Number(epoch) <= copy.epoch && log.lastNumber < copy.number,
+  );
   // An earlier one of these commits may be in the log already. Appending it again, with the later ones, gives the same rows.
-  return isDropped ? { log, change: changeOf(log, copy.batches) } : undefined;
+  return dropped && { log, change: changeOf(log, dropped.batches) };
 }
 
 /** It ends in the room's prefix, by which `eraseRoom` finds it. */
@@ -122,8 +144,8 @@ function textOf(copy: Copy): string {
 }
 
 /** Undefined if the text is missing or damaged. */
-function copyIn(text: string | null): Copy | undefined {
-  const [, checksum, json] = /^(\S+) (.*)$/s.exec(text ?? '') ?? [];
+function copyIn(text: unknown): Copy | undefined {
+  const [, checksum, json] = /^(\S+) (.*)$/s.exec(typeof text === 'string' ? text : '') ?? [];
   if (json === undefined || Number(checksum) !== checksumOf('', json)) return undefined;
   return JSON.parse(json, (name, field) =>
     name === 'values' ? field.map(([dot, value]: [Dot, string]) => [dot, fromBase64(value)]) : field,

@@ -2,6 +2,9 @@
 import { historyIn, notesStoreOf } from './migrations/reader.ts';
 import { readAtOnce, readRecords } from './reading.ts';
 
+/** The name of the note with an ending page's open commits ([STO-44]). The next epoch removes it. */
+export const lastCommitsNote = 'last commits';
+
 /** As `readRecords`. */
 export async function readStoredNotes(database: IDBDatabase, names: readonly string[]): Promise<unknown[]> {
   const store = notesStoreOf(database);

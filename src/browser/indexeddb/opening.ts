@@ -8,7 +8,7 @@ import { isIntact } from './checksums.ts';
 import type { Damage } from './damage.ts';
 import type { Entries } from './keys.ts';
 import type { Log } from './log.ts';
-import { readStoredNotes, readStoredShards } from './notes.ts';
+import { lastCommitsNote, readStoredNotes, readStoredShards } from './notes.ts';
 import { writeAtOnce } from './writing.ts';
 
 /** The opening of a node that holds no prefix waits for this many keys. The others are read while the node already works. */
@@ -71,6 +71,7 @@ async function takeEpoch(database: IDBDatabase, storedId: unknown, lastEpoch: un
   const written = writeAtOnce(database, ['notes'], false, (transaction) => {
     transaction.objectStore('notes').put(storeId, 'storeId');
     transaction.objectStore('notes').put(epoch, 'epoch');
+    transaction.objectStore('notes').delete(lastCommitsNote);
   });
   if (isNew) await written;
   // The node shows its data meanwhile, and also if this fails ([STO-30]). Browsers have several names for a full disk; the next write raises the alarm.

@@ -1,7 +1,7 @@
 /**
  * The object stores of a node's database. docs/design/device.md has the reasons.
  *
- *   notes     name                         → store id, epoch, history, alive, shards of the reaped set, the sidecars with copies
+ *   notes     name                         → store id, epoch, history, alive, shards of the reaped set, the sidecars with copies, the last commits
  *   entries   number                       → a record of the log: the rows of one commit (records.ts)
  *             [number, first key, last key] → a segment: sorted rows, which compaction has taken from the log
  *   spares    the same keys                → its sidecar: what it takes to salvage that record

@@ -118,7 +118,7 @@ export class IdbStorage implements StoragePort {
       const opened = await reading;
       if (this.#log !== log) throw notOpen();
       this.#hasOpened = true;
-      this.#lastCommits = new LastCommits(this.#name, opened, () => this.#isEnding);
+      this.#lastCommits = new LastCommits(database, opened, () => this.#isEnding);
       // A database with an heir is about to be deleted.
       if (this.#heir === undefined && isUpgraded(database))
         this.#compactor = new Compactor(log, this.#reserve, () => {

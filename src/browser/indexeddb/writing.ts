@@ -31,7 +31,18 @@ export async function writeAtOnce(
  * last request has failed, and stores the others. So there, a write ends when the tab has taken all answers.
  */
 export function commitEarly(transaction: Pick<IDBTransaction, 'mode' | 'commit'>): void {
-  if (transaction.mode === 'readonly' || !isFirefox()) transaction.commit();
+  if (transaction.mode === 'readonly' || !writesNeedTab()) transaction.commit();
+}
+
+export const writesNeedTab = isFirefox;
+
+/** Stores or removes one note. With a single request, each browser may end the transaction without its tab. */
+export async function writeAlone(database: IDBDatabase, name: string, note: string | undefined): Promise<void> {
+  const transaction = beginWriting(database, ['notes'], false);
+  if (note === undefined) transaction.objectStore('notes').delete(name);
+  else transaction.objectStore('notes').put(note, name);
+  transaction.commit();
+  await endOf(transaction);
 }
 
 /**
