@@ -87,8 +87,10 @@ export class ItemWriter {
   /** The value of a seed ([COLL-14]). `now`: wall time in ms. */
   seedText(fields: Fields, now: number): string {
     const item = { ...emptyItem(), isSeeded: true };
-    const stamp = { time: Math.max(1, Math.floor(now)), editor: automaticName(openingOf(this.#editor)) };
-    startItem(item, { kind: 'default', stamp }, fields);
+    const time = Math.max(1, Math.floor(now));
+    // A seed lacks the entries of this opening's earlier seed, so each has its own editor.
+    const editor = automaticName(`${openingOf(this.#editor)}-${time.toString(36)}`);
+    startItem(item, { kind: 'default', stamp: { time, editor } }, fields);
     return textOf(item);
   }
 

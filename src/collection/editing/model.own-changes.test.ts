@@ -16,6 +16,17 @@ test.each([
   expect(a.item).toEqual({ points: own + 20, tags: ['home', 'work', 'tea'], theme: 'dark' });
 });
 
+test('[COLL-47] a second seed of one opening takes no value from an edit of the first', () => {
+  const [a, b] = [new Tab(1), new Tab(2)];
+  const defaults = { title: 'Groceries', tags: [], likes: 0 };
+  b.hear(a.edit(seed(defaults))).edit(add('tea'));
+  a.store({ value: undefined, context: undefined });
+  a.watch();
+  a.now += 1000;
+  meet(a.edit(seed(defaults)), b);
+  expect(a.item).toEqual({ ...defaults, tags: ['tea'] });
+});
+
 test.each([
   ['remove', [remove('work')]],
   ['an add and a remove', [add('work'), remove('work')]],
