@@ -1,11 +1,9 @@
 /** `tabring serve --keep` with sealed rooms. One phone fills a room; the others are copies of its two files, under other secrets. */
 import { copyFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { createInvitation, keeperSecretOf } from '../../src/index.ts';
 import { KeeperFolder } from '../../src/keeper/node/folder.ts';
 import { newRoomId } from '../../src/keeper/record.ts';
 import { openSqlite } from '../../src/node/sqlite/sqlite.ts';
-import { withNextEpoch } from '../../src/room/secret/sealed-secret.ts';
 import { type Served, Tabring } from '../../tests/servers/keeper.fixture.ts';
 import { itemAt, type Server, until, upTo } from './contender.ts';
 
@@ -16,7 +14,11 @@ const environment = { TABRING_CONNECTIONS_PER_ADDRESS: '100000', TABRING_JOINS_P
 export async function tabring(checkout: string, folder: string, rooms: number, items: number): Promise<Server> {
   const load = (path: string) => import(resolve(checkout, path));
   const { buildCli }: typeof import('../../scripts/build-cli.mjs') = await load('scripts/build-cli.mjs');
-  const { openCollection, openSync }: typeof import('../../src/index.ts') = await load('src/index.ts');
+  const { createInvitation, keeperSecretOf, openCollection, openSync }: typeof import('../../src/index.ts') =
+    await load('src/index.ts');
+  const { withNextEpoch }: typeof import('../../src/room/secret/sealed-secret.ts') = await load(
+    'src/room/secret/sealed-secret.ts',
+  );
   const { openNode }: typeof import('../../src/node/open-node.ts') = await load('src/node/open-node.ts');
   const { SqliteStorage }: typeof import('../../src/node/sqlite/sqlite-storage.ts') = await load(
     'src/node/sqlite/sqlite-storage.ts',
