@@ -60,8 +60,11 @@ async function workAndUndo({ world, random }: Scene, { store, tab }: Page, resto
   await work(2);
   const isWipe = restoreAfterMs === undefined && random.chance(0.5);
   const pauseMs = isWipe ? minuteMs : (restoreAfterMs ?? oneOf(random, 1000, 15_000, minuteMs));
-  await settle(pauseMs);
-  const [before, at] = [await shown(), world.server.program?.call(Date.now) ?? 0];
+  await settle(0);
+  // The keeper's next snapshot must have this state. A document's own late write can cause that one before the mishap does.
+  const at = world.server.program?.call(Date.now) ?? 0;
+  await sleep(pauseMs);
+  const before = await shown();
   world.log.note(`-- a member ${isWipe ? 'wipes' : 'restores by mistake'} after ${pauseMs} ms`);
   // A restore that is made offline cannot be announced, and gets the snapshot of an ordinary change.
   if (!isWipe && pauseMs === minuteMs) tab.device.connection.state = 'offline';
