@@ -56,11 +56,14 @@ const differsOnlyInDeletedText = ({ sequence, before, after }: Difference): bool
     ({ name, by }) => name === 'deleteDocument' && `${after.value}`.includes(`${by} ${before.value}`),
   );
 
-/** Whether a read lacks only the values of puts that were called after it. The nth call of a sequence writes the nth letter. */
-function endsBeforeLaterPuts({ sequence, before, after }: Difference): boolean {
+/** Whether a read lacks only the writes that were called after it. The nth call of a sequence puts or appends the nth letter. */
+function endsBeforeLaterWrites({ sequence, before, after }: Difference): boolean {
   const later = [...'abcdefgh'].slice(Number.parseInt(after.name, 10), sequence?.calls.length);
   const [, found] = /^\[(.+)\]$/.exec(`${before.value}`) ?? [];
-  const earlier = found?.split(' ').filter((value) => !later.includes(value));
+  const earlier = found
+    ?.split(' ')
+    .map((value) => [...value].filter((letter) => !later.includes(letter)).join(''))
+    .filter((value) => value !== '');
   return after.aspect === 'result' && earlier !== undefined && after.value === `[${earlier.join(' ')}]`;
 }
 
@@ -92,7 +95,11 @@ export const intended: readonly Intended[] = [
   {
     changelog: 'Gets and puts that come together share',
     covers: (difference) =>
-      difference.sequence?.kind === 'key' && (isGain(difference) || endsBeforeLaterPuts(difference)),
+      difference.sequence?.kind === 'key' && (isGain(difference) || endsBeforeLaterWrites(difference)),
+  },
+  {
+    changelog: 'Single gets and puts take turns with those of `putMany`',
+    covers: (difference) => difference.sequence?.kind === 'batch' && endsBeforeLaterWrites(difference),
   },
   {
     // A stalled peer commits an edit together with the deletion that follows it, so its `Doc` never shows that edit.
@@ -121,7 +128,7 @@ export const intended: readonly Intended[] = [
       differsOnlyIn(difference, 'count', 'tags'),
   },
   {
-    // A set of this program unsets the fields that a seed has given.
+    // A set of this program unsets the fields that a seed or an earlier edit of its tab has given.
     changelog: 'To keep a field, leave it in your `set`',
     covers: (difference) =>
       difference.program.conditions.includes('loading') &&
@@ -130,7 +137,12 @@ export const intended: readonly Intended[] = [
         ? differsOnlyIn(difference, 'note')
         : hasItemCall(difference, 'seed') &&
           hasItemCall(difference, 'set') &&
-          differsOnlyIn(difference, 'note', ...(hasItemCall(difference, 'add') ? ['tags'] : []))),
+          differsOnlyIn(
+            difference,
+            'note',
+            ...(hasItemCall(difference, 'add') ? ['tags'] : []),
+            ...(hasItemCall(difference, 'increment') ? ['count'] : []),
+          )),
   },
   {
     // A later edit's put leaves sooner, so it may miss a fault, or meet one.
