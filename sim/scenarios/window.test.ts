@@ -85,6 +85,20 @@ test('[OVR-1] single requests and bulk work take turns', () => {
   expect(sentKeys(cluster, writer)).toEqual(['s1', 'b1', 's2', 'b2', 'b3']);
 });
 
+test('[OVR-1] [PUT-19] puts of bulk work that have waited for their key do not hold up a single request', () => {
+  const cluster = ring(3);
+  const writer = cluster.host(0);
+  cluster.answer(writer, { kind: 'hold', prefix: 'key' });
+  const many = Array.from({ length: 10 * firstLimit }, (_, at) => `key${at}`);
+  const putAll = (letter: string) => many.map((key) => cluster.begin(writer, key, letter.repeat(SHORT_BYTES)));
+  const [first, second] = [putAll('a'), putAll('b')];
+  const ended = (puts: typeof first): number => puts.filter(({ replies }) => replies.length > 0).length;
+  cluster.until(() => ended(first) >= many.length / 2, 'half of the first puts');
+  // As many second puts wait in the window now. The single request is an inspection, since this ring's gets and puts are bulk work.
+  cluster.answer(writer, { kind: 'inspect', key: 'single', values: false });
+  expect(ended(second)).toBeLessThan(many.length / 2);
+});
+
 test('[OVR-1] an abort drops a request that waits, unless the node has committed it', () => {
   const cluster = ring(5);
   const writer = cluster.host(0);

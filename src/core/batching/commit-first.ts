@@ -45,6 +45,8 @@ interface OwnPut {
   readonly client: number;
   readonly request: PutRequest;
   readonly write: KeyState<Version>;
+  /** Whether it takes the window's lane for bulk work. */
+  readonly isBulk: boolean;
   /** Whether this node has not stored the write: its disk has refused it, or the key has too many siblings. */
   isRefused: boolean;
 }
@@ -79,7 +81,7 @@ export class CommitFirst implements PutSender {
 
   register(on: Handlers): void {
     on.requests.intercept('put', (request, asking) => {
-      if (request.isLocal) this.#putLocally(asking.id, request);
+      if (request.isLocal) this.#putLocally(asking, request);
       else if (this.#comesFirst(request, asking)) this.#request(request, asking);
       else return false;
       return true;
@@ -101,7 +103,7 @@ export class CommitFirst implements PutSender {
     const { window, importing } = this.#parts;
     if (this.#keys.has(request.key)) importing.addAgain(request.key);
     else if (asking.isBulk || window.isFullFor(request)) importing.add(request.key);
-    const put = this.#commit(asking.id, request);
+    const put = this.#commit(asking, request);
     const open = this.#open(request.key);
     this.#gather(open, put);
     if (hasRoom(open) || put.isRefused || this.#parts.isHidden()) this.#send(open, asking);
@@ -135,9 +137,9 @@ export class CommitFirst implements PutSender {
     return open;
   }
 
-  #commit(client: number, request: PutRequest, then?: (put: OwnPut) => void): OwnPut {
+  #commit({ id: client, isBulk = false }: Asking, request: PutRequest, then?: (put: OwnPut) => void): OwnPut {
     const { env, replica, holds, puts } = this.#parts;
-    const put: OwnPut = { client, request, write: puts.begin(client, request), isRefused: false };
+    const put: OwnPut = { client, request, write: puts.begin(client, request), isBulk, isRefused: false };
     const ended = (isStored: boolean): void => {
       put.isRefused = !isStored;
       then?.(put);
@@ -148,11 +150,12 @@ export class CommitFirst implements PutSender {
   }
 
   /** A local put succeeds with this node's commit ([PUT-17]). It is sent only after that commit, so that no peer has a write that has failed. */
-  #putLocally(client: number, request: PutRequest): void {
+  #putLocally(asking: Asking, request: PutRequest): void {
+    const client = asking.id;
     const { env } = this.#parts;
     const reply = (outcome: PutOutcome): void => env.out.reply(client, { kind: 'put', outcome });
     if (env.leaves) return reply({ ok: false, error: 'closed', acks: [], needed: 1 });
-    this.#commit(client, request, ({ write, isRefused }) => {
+    this.#commit(asking, request, ({ write, isRefused }) => {
       if (isRefused) return reply({ ok: false, error: 'storage', acks: [], needed: 1 });
       const context = contextOf(write);
       reply({ ok: true, context, acks: [env.self], hinted: [], quorum: 'met', durable: 0, needed: 1 });
@@ -180,13 +183,13 @@ export class CommitFirst implements PutSender {
   #send(open: OpenKey, asking?: Asking): void {
     const merged = open.gathered;
     if (merged === undefined) return;
-    const { client, request } = merged.last;
+    const { client, request, isBulk } = merged.last;
     open.gathered = undefined;
     open.underWay.set(client, merged);
     this.#parts.receipts.redirect(client, this);
     if (merged.earlier.length > 0) this.#parts.env.out.mark('puts-gathered');
     const named: NamedPut = { ...request, write: merged.write };
-    this.#parts.window.request(named, asking ?? { id: client });
+    this.#parts.window.request(named, asking ?? { id: client, isBulk });
   }
 
   /**
