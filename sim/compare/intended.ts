@@ -2,7 +2,7 @@
 import { sep } from 'node:path';
 import type { Transform } from '../histories/bundle.ts';
 import type { Difference } from './differences.ts';
-import type { Fact } from './outcome.ts';
+import { type Fact, idOf } from './outcome.ts';
 
 interface Intended {
   /** The first words of its line in the changelog. */
@@ -38,6 +38,19 @@ const isSeedCutOff = ({ sequence, outcomes }: Difference): boolean =>
   outcomes.after.some(
     (fact) => fact.sequence === sequence?.id && fact.call === 'seed' && fact.value === 'the page closes first',
   );
+
+/** Another aspect of the same call. */
+const aspectOf = (call: Fact, aspect: Fact['aspect'], facts: readonly Fact[]): Fact['value'] | undefined =>
+  facts.find((fact) => idOf(fact) === idOf({ ...call, aspect }))?.value;
+
+/** Whether the page ends before a call does, and the release has ended that call at most 20 ms sooner. */
+const isJustCutOff = ({ before, after, outcomes }: Difference): boolean =>
+  after.value === 'the page closes first' &&
+  Number(aspectOf(after, 'time', outcomes.after)) - Number(aspectOf(before, 'time', outcomes.before)) <= 20;
+
+/** Whether a call takes less time, or had not ended in the release when the run was over. */
+const endsSooner = ({ before, after }: Difference): boolean =>
+  after.aspect === 'time' ? after.value < before.value : after.aspect === 'result' && before.value === 'never ends';
 
 /** Whether a call ends sooner or with its quorum, or a read finds the key's final value sooner. */
 function isGain({ sequence, before, after, outcomes }: Difference): boolean {
@@ -95,11 +108,14 @@ export const intended: readonly Intended[] = [
   {
     changelog: 'Gets and puts that come together share',
     covers: (difference) =>
-      difference.sequence?.kind === 'key' && (isGain(difference) || endsBeforeLaterWrites(difference)),
+      difference.sequence?.kind === 'key' &&
+      (isGain(difference) || endsBeforeLaterWrites(difference) || isJustCutOff(difference)),
   },
   {
     changelog: 'Single gets and puts take turns with those of `putMany`',
-    covers: (difference) => difference.sequence?.kind === 'batch' && endsBeforeLaterWrites(difference),
+    covers: (difference) =>
+      difference.program.conditions.some((condition) => condition === 'import' || condition === 'busy page') &&
+      (endsSooner(difference) || (difference.sequence?.kind === 'batch' && endsBeforeLaterWrites(difference))),
   },
   {
     // A stalled peer commits an edit together with the deletion that follows it, so its `Doc` never shows that edit.
@@ -154,6 +170,15 @@ export const intended: readonly Intended[] = [
       after.aspect === 'quorum',
   },
   {
+    // A delete of an item that has not loaded says `under` only if it leaves together with a later set. Alone, it fails in the release too.
+    changelog: 'A delete of an item ends the pauses of earlier edits',
+    covers: (difference) =>
+      hasItemCall(difference, 'set') &&
+      difference.after.call === 'delete' &&
+      difference.after.value === 'UnreachableError' &&
+      aspectOf(difference.before, 'quorum', difference.outcomes.before) === 'under',
+  },
+  {
     changelog: 'Await a `seed` if it must be on the disk',
     covers: (difference) =>
       hasItemCall(difference, 'seed') &&
@@ -163,8 +188,13 @@ export const intended: readonly Intended[] = [
   },
   {
     changelog: "A guest's seed is not stored beside the room's item",
+    // A patch waits behind such a `remove`, and then replaces the item's title, as it does without a seed.
     covers: (difference) =>
       hasItemCall(difference, 'seed') &&
-      differsOnlyIn(difference, 'note', ...(hasItemCall(difference, 'remove') ? ['tags'] : [])),
+      differsOnlyIn(
+        difference,
+        'note',
+        ...(hasItemCall(difference, 'remove') ? ['tags', ...(hasItemCall(difference, 'patch') ? ['title'] : [])] : []),
+      ),
   },
 ];
