@@ -99,6 +99,19 @@ test('[OVR-1] [PUT-19] puts of bulk work that have waited for their key do not h
   expect(ended(second)).toBeLessThan(many.length / 2);
 });
 
+test('[OVR-1] [PUT-19] a single put that waits for its key takes the bulk put of that key along', () => {
+  const cluster = ring(3);
+  const writer = cluster.host(0);
+  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
+  writer.feed({ type: 'pause', isPaused: true });
+  for (const [at, key] of ['b1', 'b2', 'b3', 'b3'].entries()) {
+    const request = { ...putOf(key), value: new Uint8Array(SHORT_BYTES) };
+    writer.feed({ type: 'request', id: 1e6 + at, request, isBulk: at < 3 });
+  }
+  writer.feed({ type: 'pause', isPaused: false });
+  expect(sentKeys(cluster, writer)).toEqual(['b3', 'b1', 'b2']);
+});
+
 test('[OVR-1] an abort drops a request that waits, unless the node has committed it', () => {
   const cluster = ring(5);
   const writer = cluster.host(0);

@@ -35,7 +35,7 @@ interface Parts {
   readonly replica: Pick<Replica, 'state'>;
   readonly holds: { store(key: string, write: KeyState<Version>, ended: (isStored: boolean) => void): void };
   readonly puts: Pick<Puts, 'begin' | 'request'>;
-  readonly window: Pick<Window, 'request' | 'has' | 'hasKey' | 'isFullFor'>;
+  readonly window: Pick<Window, 'request' | 'has' | 'hasKey' | 'isFullFor' | 'takeAlong'>;
   readonly receipts: Receipts;
   readonly importing: Importing;
   isHidden(): boolean;
@@ -45,7 +45,6 @@ interface OwnPut {
   readonly client: number;
   readonly request: PutRequest;
   readonly write: KeyState<Version>;
-  /** Whether it takes the window's lane for bulk work. */
   readonly isBulk: boolean;
   /** Whether this node has not stored the write: its disk has refused it, or the key has too many siblings. */
   isRefused: boolean;
@@ -107,6 +106,7 @@ export class CommitFirst implements PutSender {
     const open = this.#open(request.key);
     this.#gather(open, put);
     if (hasRoom(open) || put.isRefused || this.#parts.isHidden()) this.#send(open, asking);
+    else if (!put.isBulk) window.takeAlong(request.key);
   }
 
   /** Sends all gathered puts now, since the page may end before the next step. */
@@ -183,13 +183,16 @@ export class CommitFirst implements PutSender {
   #send(open: OpenKey, asking?: Asking): void {
     const merged = open.gathered;
     if (merged === undefined) return;
-    const { client, request, isBulk } = merged.last;
+    const { client, request } = merged.last;
     open.gathered = undefined;
     open.underWay.set(client, merged);
     this.#parts.receipts.redirect(client, this);
     if (merged.earlier.length > 0) this.#parts.env.out.mark('puts-gathered');
     const named: NamedPut = { ...request, write: merged.write };
-    this.#parts.window.request(named, asking ?? { id: client, isBulk });
+    const { window } = this.#parts;
+    // If there is room, it leaves alone and at once, as `flush` needs.
+    const isBulk = window.isFullFor(named) && [...merged.earlier, merged.last].every((put) => put.isBulk);
+    window.request(named, asking ?? { id: client, isBulk });
   }
 
   /**

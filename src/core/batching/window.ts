@@ -104,6 +104,14 @@ export class Window {
     this.#add({ request, asking, bytes });
   }
 
+  /** A single request follows this key's waiting ones, so they move to its lane. */
+  takeAlong(key: string): void {
+    for (const waiting of this.#waitingOf.get(key) ?? []) {
+      if (!this.#bulk.delete(waiting.asking.id)) return;
+      this.#singles.set(waiting.asking.id, waiting);
+    }
+  }
+
   /** Begins the requests for which there is room. Returns whether there were any. */
   admit(): boolean {
     const before = this.waiting;
@@ -154,18 +162,15 @@ export class Window {
     else this.#keys.delete(request.key);
   }
 
-  /** A key's requests wait in bulk only while none of them is single. So a single request takes the earlier ones along. */
+  /** A key's requests wait in bulk only while none of them is single. */
   #add(waiting: Waiting): void {
     const { request, asking, bytes } = waiting;
+    if (!asking.isBulk) this.takeAlong(keyOf(request));
     const ofKey = this.#waitingOf.get(keyOf(request)) ?? new Set();
     const [first = waiting] = ofKey;
-    const joinsSingles = this.#singles.has(first.asking.id);
-    const lane = asking.isBulk && !joinsSingles ? this.#bulk : this.#singles;
+    const lane = asking.isBulk && !this.#singles.has(first.asking.id) ? this.#bulk : this.#singles;
     this.#waitingOf.set(keyOf(request), ofKey.add(waiting));
-    for (const each of asking.isBulk || joinsSingles ? [waiting] : ofKey) {
-      this.#bulk.delete(each.asking.id);
-      lane.set(each.asking.id, each);
-    }
+    lane.set(asking.id, waiting);
     this.#waitingBytes += bytes;
   }
 
