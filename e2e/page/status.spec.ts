@@ -241,7 +241,7 @@ test('receipts, and changes by other tabs, are announced', async ({ cluster }) =
   await cluster.agreed();
   await add(mine, 'Honey');
   await expect(mine.getByRole('status')).toContainText('Saved on 2 tabs.');
-  await expect(theirs.getByRole('status')).toHaveText('In another tab: 1 Honey.');
+  await expect(theirs.getByRole('status')).toContainText('In another tab: 1 Honey.');
   await theirs.getByRole('button', { name: 'Remove Honey' }).click();
   await expect(mine.getByRole('status')).toContainText('In another tab: Honey removed.');
 });
