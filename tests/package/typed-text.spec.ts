@@ -79,8 +79,17 @@ for (const [template, label, button, result] of [
 test('list: an edited title outlasts a reload, a delete and a failed write', async ({ init, ring }) => {
   using server = await start(await init('list'));
   const [ada, ben] = await twoDevices(ring, server.url);
+  const notesOfNewLines = await ben
+    .getByRole('list', { name: 'Items', includeHidden: true })
+    .evaluateHandle((list: HTMLElement) => {
+      const areVisible: unknown[] = [];
+      const look = () => areVisible.push(list.querySelector('.deleted')?.checkVisibility());
+      new MutationObserver(look).observe(list, { childList: true });
+      return areVisible;
+    });
   await add(ada, 'tea');
   await ben.getByRole('checkbox').check();
+  expect(await notesOfNewLines.jsonValue()).toEqual([false]);
   await expect(ada.getByRole('checkbox')).toBeChecked();
   await press(ada, 'Edit');
   await titleOf(ada).fill('green');
