@@ -142,7 +142,8 @@ test('[NET-5] an installed app of 2.0.0 saves on its device, asks for a reload, 
   await expect(itemsOf(app)).toHaveText(['tea', 'milk']);
   await expect(itemsOf(laptop)).toHaveText(['tea', 'rum']);
 
-  await press(app, 'Reload');
+  // The page may have a second such button by now, on the card that calls it out of date.
+  await app.getByRole('button', { name: 'Reload' }).first().click();
   for (const tab of [app, laptop]) {
     await expect(itemsOf(tab)).toHaveText(['tea', 'rum', 'milk']);
     await expect(tab.getByRole('checkbox', { name: 'tea' })).toBeChecked();
