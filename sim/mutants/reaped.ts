@@ -31,6 +31,13 @@ export const reaped: readonly Mutant[] = [
     test: overwrites,
   },
   {
+    name: 'a deletion that arrives late covers the writes that came after it',
+    file: 'dynamo/replica/retention.ts',
+    find: 'live.length > 0 || recent.length === 0',
+    replace: 'true',
+    test: 'src/core/dynamo/replica/retention.test.ts',
+  },
+  {
     name: 'an entry forgets a write without a record in the reaped set',
     file: 'forgetting/reaped-shard.ts',
     find: 'return !includes(this.records, [record]) && !this.isTooOld(record);',

@@ -308,7 +308,7 @@ export class Replica<R extends Reaped = Reaped> {
   /** Corrects the dates of the key's entry. Returns the write, if any. */
   date(key: string, now: number, jump = noJump): number | undefined {
     const before = this.entryOf(key);
-    const seen = this.retention.dated(before?.seen ?? [], now, jump);
+    const seen = this.retention.dated(this.state(key), now, jump);
     if (!before || seen === before.seen) return undefined;
     return this.#apply(key, this.#withinWriterLimit(key, { ...before, seen }), [], false);
   }

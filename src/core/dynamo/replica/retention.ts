@@ -35,6 +35,16 @@ export interface Jump {
 
 export const noJump: Jump = { from: Number.POSITIVE_INFINITY, by: 0 };
 
+/**
+ * The sightings of a state that get the present date, if those that are `isRecent` must not expire early. A deleted key expires by its latest date
+ * alone, so only that one moves. Its other dates tell which overwritten writes came before the delete ([REAP-10]).
+ */
+function dueNow({ seen, live }: KeyState, isRecent: (sighting: Sighting) => boolean): ReadonlySet<Sighting> {
+  const recent = seen.filter(isRecent);
+  if (live.length > 0 || recent.length === 0) return new Set(recent);
+  return new Set([seen.reduce((latest, sighting) => (sighting[1] > latest[1] ? sighting : latest))]);
+}
+
 export class Retention {
   /** Keys that were deleted before this second are forgotten ([DEL-2]). */
   oldest = Number.NEGATIVE_INFINITY;
@@ -120,10 +130,12 @@ export class Retention {
   redated(key: string, own: KeyState, { seen, live }: KeyState, hasEarlyDates: boolean, now: number): Seen {
     if (!hasEarlyDates && !this.#hasExpired({ seen, live })) return seen;
     const replaced = own.live.filter(({ dot }) => covers(seen, dot) && !versionAt(live, dot));
+    const isNews = (sighting: Sighting): boolean =>
+      this.isUnknown(key, own, sighting) || replaced.some(({ dot }) => dot[0] === sighting[0]);
+    const due = dueNow({ seen, live }, isNews);
     return seen.map((sighting) => {
       const [writer, at, spans] = sighting;
-      const isNews = this.isUnknown(key, own, sighting) || replaced.some(({ dot }) => dot[0] === writer);
-      return isNews ? [writer, Math.max(at, now), spans] : sighting;
+      return due.has(sighting) ? [writer, Math.max(at, now), spans] : sighting;
     });
   }
 
@@ -139,18 +151,19 @@ export class Retention {
   }
 
   /**
-   * Corrects the dates of sightings. Undated ones become `now`. After a long jump, so do those dated after `from` and those in `#heard`,
-   * which are recent but were dated before this node knew of the jump. All others move by `by`. Returns `seen` itself if no date changes.
+   * Corrects the dates of sightings. Undated ones become `now`. After a long jump, those dated after `from` and those in `#heard` are
+   * due too: they are recent, but were dated before this node knew of the jump. All others move by `by`. Returns `seen` itself if no date changes.
    */
-  dated(seen: Seen, now: number, { from, by }: Jump): Seen {
+  dated({ seen, live }: KeyState, now: number, { from, by }: Jump): Seen {
+    const isRecent = (sighting: Sighting): boolean =>
+      sighting[1] > from || (this.#heard.has(sighting) && Number.isFinite(from));
+    const due = dueNow({ seen, live }, isRecent);
     const dated = seen.map((sighting: Sighting): Sighting => {
       const [actor, at, spans] = sighting;
-      const isHeard = this.#heard.has(sighting);
-      const isLater = at === UNDATED || at > from || (isHeard && Number.isFinite(from));
-      const date = Math.max(at, isLater ? now : Math.min(at + by, now));
+      const date = Math.max(at, at === UNDATED || due.has(sighting) ? now : Math.min(at + by, now));
       if (date === at) return sighting;
       const moved: Sighting = [actor, date, spans];
-      if (isHeard) this.#heard.add(moved);
+      if (this.#heard.has(sighting)) this.#heard.add(moved);
       return moved;
     });
     return dated.every((sighting, at) => sighting === seen[at]) ? seen : dated;
