@@ -3,7 +3,7 @@
  * - `let-in`: no tab with a later invitation shows an edit of the finder, unless a user has brought it along.
  * - `not-outside`: the phone gets no later invitation, and no edit that was made under one.
  */
-import { openSync } from '../../src/index.ts';
+import { openSync, type SyncState } from '../../src/index.ts';
 import { type Edit, isAccountedFor, isHarmed } from './ledger.ts';
 import type { Page } from './page.ts';
 import { clock } from './platform/clock.ts';
@@ -41,6 +41,11 @@ export class LostPhone implements Watcher {
     } else if (!this.#insideSince.has(device)) this.#insideSince.set(device, clock.now);
   }
 
+  /** A contact can begin and end before the tab shows its list. */
+  storeOpened(tab: Tab, store: Page['store']): void {
+    openSync(store).subscribe((state) => this.#noteReach(tab, state));
+  }
+
   loaded(page: Page): void {
     page.tab.call(() => openSync(page.store).subscribe(() => this.#noteContact(page)));
     page.tab.atEnd(() => this.#noteContact(page));
@@ -69,16 +74,26 @@ export class LostPhone implements Watcher {
     }
   }
 
+  /** Whether nothing keeps the finder's edits from the tab. */
+  #isUnguarded({ address }: Tab): boolean {
+    const { server, hasKeeperForgotten } = this.#world;
+    return !this.#isLater(address) && (!server.hasKeeper || hasKeeperForgotten);
+  }
+
+  #noteReach(tab: Tab, { reach }: SyncState): void {
+    if (!this.#isUnguarded(tab)) return;
+    const isCarrier = ({ device }: Tab): boolean => device === this.device || this.exposed.has(device);
+    const hasContact = reach === 'keeper' || (reach === 'devices' && [...this.#outside].some(isCarrier));
+    if (hasContact && this.#world.ledger.edits.some(({ isOfFinder }) => isOfFinder)) this.exposed.add(tab.device);
+  }
+
   /** An untold member or keeper must obey the finder's deletes like any others. Once its tab has lost an edit, only the other copies owe that. */
   #noteContact(page: Page): void {
-    const { ledger, log, server, hasKeeperForgotten } = this.#world;
-    const { device, address } = page.tab;
+    const { ledger, log } = this.#world;
+    const { device } = page.tab;
     page.isExposed = device === this.device;
-    if (this.#isLater(address) || (server.hasKeeper && !hasKeeperForgotten)) return;
-    const isCarrier = (tab: Tab): boolean => tab.device === this.device || this.exposed.has(tab.device);
-    const { reach } = page.state;
-    const hasContact = reach === 'keeper' || (reach === 'devices' && [...this.#outside].some(isCarrier));
-    if (hasContact && ledger.edits.some(({ isOfFinder }) => isOfFinder)) this.exposed.add(device);
+    if (!this.#isUnguarded(page.tab)) return;
+    this.#noteReach(page.tab, page.state);
     if (!this.exposed.has(device)) return;
     page.isExposed = true;
     const { shown } = page;

@@ -43,11 +43,17 @@ interface Records {
 const bytesOf = ({ name }: Edit, size: number) => Buffer.alloc(size, name.padEnd(251, '.'));
 
 /** Resolves with undefined if the tab ends before it shows its list and its text. */
-export function loadPage(tab: Tab, given: PageOptions, records: Records): Promise<Page | undefined> {
+export function loadPage(
+  tab: Tab,
+  given: PageOptions,
+  records: Records,
+  onStore: (store: Store<unknown>) => void,
+): Promise<Page | undefined> {
   return tab.do(async () => {
     const options = { ...pageInvitation(roomName, { sealed: true }), ...given, codec: json<unknown>() };
     const store = await openStore(options);
     records.log.note(`${tab.name} has opened its store`);
+    onStore(store);
     const provider = new TabringProvider(store, 'note', new Doc());
     provider.on('error', (error) => store.closed.aborted || records.log.failed(error));
     const [list] = await Promise.all([openCollection<Item>(store, 'items/'), provider.doc.whenLoaded]);

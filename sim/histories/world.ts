@@ -21,6 +21,8 @@ const keeperIdleMs = 3000;
 
 export interface Watcher {
   opened(tab: Tab): void;
+  /** Runs in the tab, which may reach other nodes from now on. */
+  storeOpened?(tab: Tab, store: Page['store']): void;
   loaded(page: Page): void;
   /** Runs before each look of the onlooker. */
   look(page: Page): void;
@@ -115,6 +117,9 @@ export class World {
       tab,
       { signaling: `wss://${host}/`, ...(hasKeeper && { keep: true }), ...options },
       this,
+      (store) => {
+        for (const watcher of this.watchers) watcher.storeOpened?.(tab, store);
+      },
     );
     if (this.#tabs.has(tab)) this.#tabs.set(tab, page);
     if (page) for (const watcher of this.watchers) watcher.loaded(page);
