@@ -15,9 +15,11 @@ function ring(nodes: number): Cluster {
 }
 
 /** In the order in which they were first sent. */
-const sentKeys = (cluster: Cluster, host: Host): string[] => [
+const sentKeys = (cluster: Cluster, host: Host, since = 0): string[] => [
   ...new Set(
-    cluster.sent.flatMap(({ from, message }) => (from === host.id ? statesIn(message).map(({ key }) => key) : [])),
+    cluster.sent
+      .slice(since)
+      .flatMap(({ from, message }) => (from === host.id ? statesIn(message).map(({ key }) => key) : [])),
   ),
 ];
 
@@ -88,15 +90,41 @@ test('[OVR-1] single requests and bulk work take turns', () => {
 test('[OVR-1] [PUT-19] puts of bulk work that have waited for their key do not hold up a single request', () => {
   const cluster = ring(3);
   const writer = cluster.host(0);
+  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
+  for (const key of ['b1', 'b2', 'b1', 'b2']) cluster.begin(writer, key, 'a'.repeat(SHORT_BYTES));
+  cluster.until(() => sentKeys(cluster, writer).length === 2, 'the first puts');
+  writer.feed({ type: 'pause', isPaused: true });
+  // The first puts end, and the second ones enter the window.
+  cluster.wait(1000);
+  writer.feed({ type: 'request', id: 1e6, request: putOf('b3') });
+  const since = cluster.sent.length;
+  writer.feed({ type: 'pause', isPaused: false });
+  expect(sentKeys(cluster, writer, since)).toEqual(['b3', 'b1', 'b2']);
+});
+
+test('[OVR-1] [PUT-19] bulk puts that single ones take along do not hold up a single put of another key', () => {
+  const cluster = ring(3);
+  const writer = cluster.host(0);
+  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
+  writer.feed({ type: 'pause', isPaused: true });
+  for (const [at, key] of ['b1', 'b2', 'b3', 'b1', 'b2', 'b3', 'b4'].entries()) {
+    const request = { ...putOf(key), value: new Uint8Array(SHORT_BYTES) };
+    writer.feed({ type: 'request', id: 1e6 + at, request, isBulk: at < 3 });
+  }
+  writer.feed({ type: 'pause', isPaused: false });
+  expect(sentKeys(cluster, writer)).toEqual(['b4', 'b1', 'b2', 'b3']);
+});
+
+test('[OVR-1] [PUT-19] a put of bulk work that has waited for its key does not wait for a whole later import', () => {
+  const cluster = ring(3);
+  const writer = cluster.host(0);
   cluster.answer(writer, { kind: 'hold', prefix: 'key' });
-  const many = Array.from({ length: 10 * firstLimit }, (_, at) => `key${at}`);
-  const putAll = (letter: string) => many.map((key) => cluster.begin(writer, key, letter.repeat(SHORT_BYTES)));
-  const [first, second] = [putAll('a'), putAll('b')];
-  const ended = (puts: typeof first): number => puts.filter(({ replies }) => replies.length > 0).length;
-  cluster.until(() => ended(first) >= many.length / 2, 'half of the first puts');
-  // As many second puts wait in the window now. The single request is an inspection, since this ring's gets and puts are bulk work.
-  cluster.answer(writer, { kind: 'inspect', key: 'single', values: false });
-  expect(ended(second)).toBeLessThan(many.length / 2);
+  const putAll = (keys: string[]) => keys.map((key) => cluster.begin(writer, key, 'a'.repeat(SHORT_BYTES)));
+  const few = ['key-a', 'key-b'];
+  const many = Array.from({ length: 20 * firstLimit }, (_, at) => `key${at}`);
+  const [twice, imported] = [putAll([...few, ...few]), putAll(many)];
+  cluster.until(() => twice.every(({ replies }) => replies.length > 0), 'the second puts');
+  expect(imported.filter(({ replies }) => replies.length > 0).length).toBeLessThan(many.length / 2);
 });
 
 test('[OVR-1] [PUT-19] a single put that waits for its key takes the bulk put of that key along', () => {

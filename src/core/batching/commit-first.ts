@@ -35,7 +35,7 @@ interface Parts {
   readonly replica: Pick<Replica, 'state'>;
   readonly holds: { store(key: string, write: KeyState<Version>, ended: (isStored: boolean) => void): void };
   readonly puts: Pick<Puts, 'begin' | 'request'>;
-  readonly window: Pick<Window, 'request' | 'has' | 'hasKey' | 'isFullFor' | 'takeAlong'>;
+  readonly window: Pick<Window, 'request' | 'has' | 'hasKey' | 'isFullFor' | 'urge'>;
   readonly receipts: Receipts;
   readonly importing: Importing;
   isHidden(): boolean;
@@ -106,7 +106,7 @@ export class CommitFirst implements PutSender {
     const open = this.#open(request.key);
     this.#gather(open, put);
     if (hasRoom(open) || put.isRefused || this.#parts.isHidden()) this.#send(open, asking);
-    else if (!put.isBulk) window.takeAlong(request.key);
+    else if (!put.isBulk) window.urge(request.key);
   }
 
   /** Sends all gathered puts now, since the page may end before the next step. */
@@ -192,7 +192,7 @@ export class CommitFirst implements PutSender {
     const { window } = this.#parts;
     // If there is room, it leaves alone and at once, as `flush` needs.
     const isBulk = window.isFullFor(named) && [...merged.earlier, merged.last].every((put) => put.isBulk);
-    window.request(named, asking ?? { id: client, isBulk });
+    window.request(named, asking ?? { id: client, isBulk }, asking === undefined);
   }
 
   /**

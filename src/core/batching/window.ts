@@ -1,6 +1,11 @@
 /**
- * Bounds the requests for which this node is asking other nodes ([OVR-1]). The others wait here, in one of two lanes: single requests, and those
- * of imports and other bulk work. The lanes take turns, so a user's edit never waits behind an import, and no import starves.
+ * Bounds the requests for which this node is asking other nodes ([OVR-1]). The others wait here, in one of three lanes:
+ *
+ *   single   a user's edit, or any other request that comes alone
+ *   urgent   bulk work for which a single request of its key waits, or that has waited for its key already
+ *   bulk     the rest of imports and other bulk work
+ *
+ * The lanes take turns, so a user's edit never waits behind an import, and no import starves.
  *
  * The window paces only messages. A put that waits here is on this node's disk already, if that is a place for it (commit-first.ts).
  * The invariant: the requests of a lane begin in the order in which they came, and so do those of a key: they all wait in one lane.
@@ -33,13 +38,15 @@ export class Window {
   readonly #env: Needs<'out'>;
   readonly #limit = new ConcurrencyLimit();
   readonly #singles: Lane = new Map();
+  readonly #urgent: Lane = new Map();
   readonly #bulk: Lane = new Map();
+  /** In the order of their turns: the lane that had the last turn is at the end. */
+  readonly #lanes = [this.#singles, this.#urgent, this.#bulk];
   readonly #underWay = new Map<number, UnderWay>();
   /** For each key, the number of its requests that wait or are under way. */
   readonly #keys = new Map<string, number>();
   /** For each key, its requests that wait, in order. */
   readonly #waitingOf = new Map<string, Set<Waiting>>();
-  #isBulkNext = false;
   #bytes = 0;
   #waitingBytes = 0;
   #isPaused = false;
@@ -71,7 +78,7 @@ export class Window {
   }
 
   get waiting(): number {
-    return this.#singles.size + this.#bulk.size;
+    return this.#singles.size + this.#urgent.size + this.#bulk.size;
   }
 
   get waitingBytes(): number {
@@ -88,27 +95,29 @@ export class Window {
   }
 
   has(id: number): boolean {
-    return this.#singles.has(id) || this.#bulk.has(id);
+    return this.#laneOf(id) !== undefined;
   }
 
   /** Whether the request waits, and has had no effect so far. */
   isUntouched(id: number): boolean {
-    const waiting = this.#singles.get(id) ?? this.#bulk.get(id);
+    const waiting = this.#laneOf(id)?.get(id);
     return waiting !== undefined && !('write' in waiting.request);
   }
 
-  request(request: ClientRequest, asking: Asking): void {
+  /** `hasWaited`: the request comes late, since it has waited for earlier ones of its key. */
+  request(request: ClientRequest, asking: Asking, hasWaited = false): void {
     const bytes = bytesOfRequest(request);
     this.#count(request, 1);
     if (this.waiting === 0 && this.#hasRoom(bytes)) return this.#begin(request, asking, bytes);
     this.#add({ request, asking, bytes });
+    if (hasWaited || !asking.isBulk) this.urge(keyOf(request));
   }
 
-  /** A single request follows this key's waiting ones, so they move to its lane. */
-  takeAlong(key: string): void {
+  /** Moves the key's requests from the lane of bulk work to the urgent one. */
+  urge(key: string): void {
     for (const waiting of this.#waitingOf.get(key) ?? []) {
       if (!this.#bulk.delete(waiting.asking.id)) return;
-      this.#singles.set(waiting.asking.id, waiting);
+      this.#urgent.set(waiting.asking.id, waiting);
     }
   }
 
@@ -117,7 +126,8 @@ export class Window {
     const before = this.waiting;
     for (let next = this.#next(); next && this.#hasRoom(next.bytes); next = this.#next()) {
       const { request, asking, bytes } = next;
-      this.#isBulkNext = this.#singles.has(asking.id);
+      const served = this.#lanes.findIndex((lane) => lane.has(asking.id));
+      this.#lanes.push(...this.#lanes.splice(served, 1));
       this.#remove(next);
       this.#begin(request, { ...asking, isFollowed: true }, bytes);
     }
@@ -135,9 +145,14 @@ export class Window {
   }
 
   #next(): Waiting | undefined {
-    if (this.waiting === 0) return undefined;
-    const isBulk = this.#singles.size === 0 || (this.#isBulkNext && this.#bulk.size > 0);
-    return (isBulk ? this.#bulk : this.#singles).values().next().value;
+    return this.#lanes
+      .find(({ size }) => size > 0)
+      ?.values()
+      .next().value;
+  }
+
+  #laneOf(id: number): Lane | undefined {
+    return this.#lanes.find((lane) => lane.has(id));
   }
 
   #begin(request: ClientRequest, asking: Asking, bytes: number): void {
@@ -148,7 +163,7 @@ export class Window {
 
   /** A put that this node has committed goes on, since its owners must get it anyway. */
   #abort(id: number): void {
-    const waiting = this.#singles.get(id) ?? this.#bulk.get(id);
+    const waiting = this.#laneOf(id)?.get(id);
     if (waiting === undefined || !this.isUntouched(id)) return;
     this.#remove(waiting);
     this.#count(waiting.request, -1);
@@ -162,13 +177,11 @@ export class Window {
     else this.#keys.delete(request.key);
   }
 
-  /** A key's requests wait in bulk only while none of them is single. */
   #add(waiting: Waiting): void {
     const { request, asking, bytes } = waiting;
-    if (!asking.isBulk) this.takeAlong(keyOf(request));
     const ofKey = this.#waitingOf.get(keyOf(request)) ?? new Set();
     const [first = waiting] = ofKey;
-    const lane = asking.isBulk && !this.#singles.has(first.asking.id) ? this.#bulk : this.#singles;
+    const lane = this.#laneOf(first.asking.id) ?? (asking.isBulk ? this.#bulk : this.#singles);
     this.#waitingOf.set(keyOf(request), ofKey.add(waiting));
     lane.set(asking.id, waiting);
     this.#waitingBytes += bytes;
@@ -179,8 +192,7 @@ export class Window {
     const ofKey = this.#waitingOf.get(keyOf(request));
     ofKey?.delete(waiting);
     if (ofKey?.size === 0) this.#waitingOf.delete(keyOf(request));
-    this.#singles.delete(asking.id);
-    this.#bulk.delete(asking.id);
+    this.#laneOf(asking.id)?.delete(asking.id);
     this.#waitingBytes -= bytes;
   }
 
