@@ -127,6 +127,20 @@ test('[OVR-1] [PUT-19] a put of bulk work that has waited for its key does not w
   expect(imported.filter(({ replies }) => replies.length > 0).length).toBeLessThan(many.length / 2);
 });
 
+test('[OVR-1] [PUT-19] a single put passes the bulk work that a hidden page has flushed', () => {
+  const cluster = ring(3);
+  const writer = cluster.host(0);
+  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
+  writer.feed({ type: 'pause', isPaused: true });
+  for (const [at, key] of ['b1', 'b2', 'b3', 'b1', 'b2', 'b3', 'b3'].entries()) {
+    if (at === 6) for (const hidden of [true, false]) writer.feed({ type: 'hidden', hidden });
+    const request = { ...putOf(key), value: new Uint8Array(SHORT_BYTES) };
+    writer.feed({ type: 'request', id: 1e6 + at, request, isBulk: at < 6 });
+  }
+  writer.feed({ type: 'pause', isPaused: false });
+  expect(sentKeys(cluster, writer)).toEqual(['b3', 'b1', 'b2']);
+});
+
 test('[OVR-1] [PUT-19] a single put that waits for its key takes the bulk put of that key along', () => {
   const cluster = ring(3);
   const writer = cluster.host(0);

@@ -192,7 +192,7 @@ export class CommitFirst implements PutSender {
     const { window } = this.#parts;
     // If there is room, it leaves alone and at once, as `flush` needs.
     const isBulk = window.isFullFor(named) && [...merged.earlier, merged.last].every((put) => put.isBulk);
-    window.request(named, asking ?? { id: client, isBulk }, asking === undefined);
+    window.request(named, asking ?? { id: client, isBulk });
   }
 
   /**

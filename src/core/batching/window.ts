@@ -2,13 +2,13 @@
  * Bounds the requests for which this node is asking other nodes ([OVR-1]). The others wait here, in one of three lanes:
  *
  *   single   a user's edit, or any other request that comes alone
- *   urgent   bulk work for which a single request of its key waits, or that has waited for its key already
+ *   urgent   bulk work for which a single request of its key waits
  *   bulk     the rest of imports and other bulk work
  *
  * The lanes take turns, so a user's edit never waits behind an import, and no import starves.
  *
  * The window paces only messages. A put that waits here is on this node's disk already, if that is a place for it (commit-first.ts).
- * The invariant: the requests of a lane begin in the order in which they came, and so do those of a key: they all wait in one lane.
+ * The invariant: the requests of a lane begin in the order in which they were made, and so do those of a key: they all wait in one lane.
  * Scenarios: sim/scenarios/window.test.ts.
  */
 
@@ -16,6 +16,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { ClientReply, ClientRequest } from '../client-requests.ts';
 import type { Asking, Handlers } from '../step/handlers.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
+import { Lane } from './lane.ts';
 import { bytesOfRequest, requestBytesMax } from './request-bytes.ts';
 
 interface Waiting {
@@ -31,15 +32,12 @@ interface UnderWay {
   readonly mayWait: boolean;
 }
 
-/** By the id of the request. A Map keeps the order of insertion. */
-type Lane = Map<number, Waiting>;
-
 export class Window {
   readonly #env: Needs<'out'>;
   readonly #limit = new ConcurrencyLimit();
-  readonly #singles: Lane = new Map();
-  readonly #urgent: Lane = new Map();
-  readonly #bulk: Lane = new Map();
+  readonly #singles = new Lane<Waiting>();
+  readonly #urgent = new Lane<Waiting>();
+  readonly #bulk = new Lane<Waiting>();
   /** In the order of their turns: the lane that had the last turn is at the end. */
   readonly #lanes = [this.#singles, this.#urgent, this.#bulk];
   readonly #underWay = new Map<number, UnderWay>();
@@ -104,20 +102,19 @@ export class Window {
     return waiting !== undefined && !('write' in waiting.request);
   }
 
-  /** `hasWaited`: the request comes late, since it has waited for earlier ones of its key. */
-  request(request: ClientRequest, asking: Asking, hasWaited = false): void {
+  request(request: ClientRequest, asking: Asking): void {
     const bytes = bytesOfRequest(request);
     this.#count(request, 1);
     if (this.waiting === 0 && this.#hasRoom(bytes)) return this.#begin(request, asking, bytes);
     this.#add({ request, asking, bytes });
-    if (hasWaited || !asking.isBulk) this.urge(keyOf(request));
+    if (!asking.isBulk) this.urge(keyOf(request));
   }
 
   /** Moves the key's requests from the lane of bulk work to the urgent one. */
   urge(key: string): void {
     for (const waiting of this.#waitingOf.get(key) ?? []) {
       if (!this.#bulk.delete(waiting.asking.id)) return;
-      this.#urgent.set(waiting.asking.id, waiting);
+      this.#urgent.add(waiting.asking.id, waiting);
     }
   }
 
@@ -145,13 +142,10 @@ export class Window {
   }
 
   #next(): Waiting | undefined {
-    return this.#lanes
-      .find(({ size }) => size > 0)
-      ?.values()
-      .next().value;
+    return this.#lanes.find(({ size }) => size > 0)?.first();
   }
 
-  #laneOf(id: number): Lane | undefined {
+  #laneOf(id: number): Lane<Waiting> | undefined {
     return this.#lanes.find((lane) => lane.has(id));
   }
 
@@ -183,7 +177,7 @@ export class Window {
     const [first = waiting] = ofKey;
     const lane = this.#laneOf(first.asking.id) ?? (asking.isBulk ? this.#bulk : this.#singles);
     this.#waitingOf.set(keyOf(request), ofKey.add(waiting));
-    lane.set(asking.id, waiting);
+    lane.add(asking.id, waiting);
     this.#waitingBytes += bytes;
   }
 

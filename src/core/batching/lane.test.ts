@@ -1,0 +1,22 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Lane } from './lane.ts';
+
+test('[OVR-1] the first of a lane is the waiting request with the lowest id', () => {
+  const steps = fc.array(fc.tuple(fc.constantFrom('add', 'add', 'abort', 'begin'), fc.nat(40)), { size: 'large' });
+  fc.assert(
+    fc.property(steps, (all) => {
+      const [lane, waiting, used] = [new Lane<number>(), new Set<number>(), new Set<number>()];
+      for (const [step, given] of all) {
+        const id = step === 'begin' ? Math.min(...waiting) : given;
+        if (step !== 'add') expect(lane.delete(id)).toBe(waiting.delete(id));
+        else if (!used.has(id)) {
+          lane.add(id, id);
+          for (const set of [waiting, used]) set.add(id);
+        }
+        expect([lane.size, lane.first() ?? Infinity]).toEqual([waiting.size, Math.min(...waiting)]);
+      }
+    }),
+    { seed: 1 },
+  );
+});
