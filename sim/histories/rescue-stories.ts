@@ -6,6 +6,7 @@ import { eraseRoom, holdPrefix, joinBranches, pageLink, resolveSetAside, revokeI
 import { reunion } from './audits.ts';
 import type { Edit } from './ledger.ts';
 import { dayMs } from './log.ts';
+import { LostPhone } from './lost-phone.ts';
 import { type Page, roomName } from './page.ts';
 import { sleep, until } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
@@ -107,6 +108,22 @@ const cutOff = (replace: (page: Page) => Promise<unknown>): Story =>
   });
 
 export const rescueStories: Readonly<Record<string, Story>> = {
+  '[SEC-21] a lost phone that is linked during the revocation stays outside': unkept(async (world) => {
+    const [ada, phone] = [await world.found(), world.addDevice()];
+    await meet(world, ada, phone);
+    const [page, outside] = await Promise.all([world.open(ada), world.open(phone)]);
+    await soon(() => page.state.reach === 'devices');
+    const revoked = outside.tab.address;
+    new LostPhone(world, phone, (address) => address !== revoked);
+    await page.tab.do(() => revokeInvitation(page.store));
+    world.invitation = linkOf(page);
+    await write(page);
+    await sleep(8000);
+    assert.ok(outside.state.replaced);
+    await world.pass(1);
+    world.retire(phone);
+  }),
+
   '[SEC-22] a member brings the whole room to the invitation of an empty phone': unkept(async (world) => {
     const [phone, ben] = [await world.found(), world.addDevice()];
     const [photo] = await meet(world, phone, ben);

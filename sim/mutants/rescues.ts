@@ -49,7 +49,17 @@ export const rescues: readonly Mutant[] = [
     find: 'keysOf(secret, app, room)',
     replace: "keysOf('', app, room)",
     seed: 3036,
-    inHistories: { check: 'not-outside', rescues: true },
+    inHistories: { check: 'let-in', rescues: true },
+  },
+  {
+    name: 'rescues: a revocation tells the new secret to linked tabs',
+    file: '../room/revocation/revoking-transport.ts',
+    find: 'this.current.announceRevocation((peer) => voucherOf(key, peer))',
+    replace: 'this.current.announceSecret(secret)',
+    inHistories: {
+      check: 'not-outside',
+      story: '[SEC-21] a lost phone that is linked during the revocation stays outside',
+    },
   },
   {
     name: 'rescues: in a history, a revocation waits for a keeper that the server lacks',
