@@ -127,6 +127,21 @@ test('[OVR-1] [PUT-19] a put of bulk work that has waited for its key does not w
   expect(imported.filter(({ replies }) => replies.length > 0).length).toBeLessThan(many.length / 2);
 });
 
+test('[OVR-1] [PUT-19] a single put that has waited for its key does not pass one that waits in the window', () => {
+  const cluster = ring(3);
+  const writer = cluster.host(0);
+  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
+  const put = (key: string, at: number): void =>
+    writer.feed({ type: 'request', id: 1e6 + at, request: { ...putOf(key), value: new Uint8Array(SHORT_BYTES) } });
+  for (const [at, key] of ['b1', 'b1'].entries()) put(key, at);
+  writer.feed({ type: 'pause', isPaused: true });
+  put('b2', 2);
+  writer.feed({ type: 'hidden', hidden: true });
+  const since = cluster.sent.length;
+  writer.feed({ type: 'pause', isPaused: false });
+  expect(sentKeys(cluster, writer, since)).toEqual(['b2', 'b1']);
+});
+
 test('[OVR-1] [PUT-19] a single put passes the bulk work that a hidden page has flushed', () => {
   const cluster = ring(3);
   const writer = cluster.host(0);

@@ -8,7 +8,7 @@
  * The lanes take turns, so a user's edit never waits behind an import, and no import starves.
  *
  * The window paces only messages. A put that waits here is on this node's disk already, if that is a place for it (commit-first.ts).
- * The invariant: the requests of a lane begin in the order in which they were made, and so do those of a key: they all wait in one lane.
+ * The invariant: the requests of a key begin in order: they all wait in one lane (lane.ts).
  * Scenarios: sim/scenarios/window.test.ts.
  */
 
@@ -16,7 +16,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { ClientReply, ClientRequest } from '../client-requests.ts';
 import type { Asking, Handlers } from '../step/handlers.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
-import { Lane } from './lane.ts';
+import { BulkLane, Lane } from './lane.ts';
 import { bytesOfRequest, requestBytesMax } from './request-bytes.ts';
 
 interface Waiting {
@@ -37,7 +37,7 @@ export class Window {
   readonly #limit = new ConcurrencyLimit();
   readonly #singles = new Lane<Waiting>();
   readonly #urgent = new Lane<Waiting>();
-  readonly #bulk = new Lane<Waiting>();
+  readonly #bulk = new BulkLane<Waiting>();
   /** In the order of their turns: the lane that had the last turn is at the end. */
   readonly #lanes = [this.#singles, this.#urgent, this.#bulk];
   readonly #underWay = new Map<number, UnderWay>();
@@ -114,7 +114,7 @@ export class Window {
   urge(key: string): void {
     for (const waiting of this.#waitingOf.get(key) ?? []) {
       if (!this.#bulk.delete(waiting.asking.id)) return;
-      this.#urgent.add(waiting.asking.id, waiting);
+      this.#urgent.set(waiting.asking.id, waiting);
     }
   }
 
@@ -177,7 +177,7 @@ export class Window {
     const [first = waiting] = ofKey;
     const lane = this.#laneOf(first.asking.id) ?? (asking.isBulk ? this.#bulk : this.#singles);
     this.#waitingOf.set(keyOf(request), ofKey.add(waiting));
-    lane.add(asking.id, waiting);
+    lane.set(asking.id, waiting);
     this.#waitingBytes += bytes;
   }
 
