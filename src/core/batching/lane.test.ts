@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BulkLane } from './lane.ts';
 
-test('[OVR-1] the first of the bulk lane is the waiting request with the lowest id', () => {
+test('[OVR-1] the first of the bulk lane is the waiting request with the lowest id', async () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('add', 'add', 'abort', 'begin'), fc.nat(40)), { size: 'large' });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (all) => {
       const [lane, waiting, used] = [new BulkLane<number>(), new Set<number>(), new Set<number>()];
       for (const [step, given] of all) {

@@ -261,6 +261,8 @@ describe('a replaced or deleted write', () => {
       ['c', 30],
     ] as const)
       few.merge('cart', deleted(writer, at), asCopy);
+    // Of a deleted key, only the latest date would move.
+    few.merge('cart', { seen: [['c', 30, [2, 2]]], live: [version('c', 2)] }, asCopy);
     few.stalled();
     few.date('cart', 1000, { from: 20, by: 0 });
     expect(few.state('cart').seen.map(([actor]) => actor)).toEqual(['b', 'c']);
