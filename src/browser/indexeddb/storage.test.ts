@@ -1,4 +1,5 @@
 import 'fake-indexeddb/auto';
+import { setImmediate } from 'node:timers/promises';
 import { deleteDB } from 'idb';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Write } from '../../core/storage.ts';
@@ -9,6 +10,7 @@ import type { IdbStorage } from './storage.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
+  vi.useRealTimers();
 });
 
 let names = 0;
@@ -65,9 +67,9 @@ test('[STO-7] of many keys, some come with the opening, and the rest in parts, e
 
 test('[STO-7] an opening waits for no strict commit, and still counts', async () => {
   const storage = await openStorage();
-  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  const durabilities = spyOnTransactions();
   expect((await storage.open(() => undefined)).epoch).toBe(2);
-  expect(transactions.mock.calls.map(([, , options]) => options?.durability)).not.toContain('strict');
+  expect(durabilities()).not.toContain('strict');
   expect((await storage.open(() => undefined)).epoch).toBe(3);
 });
 
@@ -113,14 +115,26 @@ async function openStorage(): Promise<IdbStorage> {
   return storage;
 }
 
+/** The compactor begins a second after the opening, and a busy machine would then count its transactions too. */
+function openWithoutCompactor(): Promise<IdbStorage> {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  return openStorage();
+}
+
+/** Lists the durability of each further transaction of the last storage. An earlier test's compaction may still be under way. */
+function spyOnTransactions(): () => (IDBTransactionDurability | undefined)[] {
+  const { mock } = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  const isOwn = (at: number): boolean => (mock.contexts[at] as IDBDatabase).name === `test ${names}`;
+  return () => mock.calls.filter((_, at) => isOwn(at)).map(([, , options]) => options?.durability);
+}
+
 test('[STO-8] all writes of one turn are one transaction', async () => {
-  const storage = await openStorage();
-  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
-  const durabilities = () => transactions.mock.calls.map(([, , options]) => options?.durability);
+  const storage = await openWithoutCompactor();
+  const durabilities = spyOnTransactions();
   const write = (id: number, strict: boolean) => storage.write({ id, writes: [put('k', id)], strict });
 
   const first = [write(1, false), write(2, true), write(3, false)];
-  await vi.waitUntil(() => transactions.mock.calls.length === 1);
+  for (let turn = 0; turn < 100 && durabilities().length === 0; turn++) await setImmediate();
   const second = Array.from({ length: 50 }, (_, i) => write(4 + i, false));
   expect(durabilities()).toEqual(['strict']);
   await Promise.all(first);
@@ -129,14 +143,14 @@ test('[STO-8] all writes of one turn are one transaction', async () => {
 });
 
 test('[STO-19] the reads of one turn are one transaction, and a later read sees later writes', async () => {
-  const storage = await openStorage();
+  const storage = await openWithoutCompactor();
   const read = (key: string, seq: number) =>
     storage.read({ id: 1, key, dots: [['aaaaaaaaaa', seq]], withEntry: false });
   await storage.write({ id: 1, writes: [putLong('a', 1), putLong('b', 2)], strict: true });
-  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  const transactions = spyOnTransactions();
   const found = await Promise.all([read('a', 1), read('b', 2)]);
   expect(found.map(({ values }) => values[0]?.[0])).toEqual([1, 2]);
-  expect(transactions).toHaveBeenCalledTimes(1);
+  expect(transactions()).toHaveLength(1);
 
   const [, , later] = await Promise.all([
     read('a', 1),
