@@ -38,6 +38,13 @@ export const reaped: readonly Mutant[] = [
     test: 'src/core/dynamo/replica/retention.test.ts',
   },
   {
+    name: "a deletion's record keeps its early date after a jump",
+    file: 'forgetting/reaped-set.ts',
+    find: 'isOutdated ? [record] : ',
+    replace: '',
+    test: overwrites,
+  },
+  {
     name: 'an entry forgets a write without a record in the reaped set',
     file: 'forgetting/reaped-shard.ts',
     find: 'return !includes(this.records, [record]) && !this.isTooOld(record);',

@@ -132,6 +132,25 @@ describe('[REAP-13] if earlier deletions have filled the set, a deleted value do
     overwriteForWeeks();
     expect(readAfterReturn()).toEqual([['new'], ['new']]);
   });
+
+  test('that a device has overwritten and deleted offline, with dates from before its long absence', () => {
+    const { cluster, phone, tablet, write } = fullRoom();
+    cluster.restart(tablet);
+    cluster.crash(phone);
+    cluster.wait(100 * day);
+    addRecords(tablet, phone, 'other', 2000, 900);
+    cluster.isolate(phone);
+    for (let load = 0; load < 45; load++) {
+      if (load > 0) cluster.world.stop(phone, 'close');
+      cluster.world.start(phone);
+      cluster.until(() => phone.joined, 'the page to open');
+      write('new');
+    }
+    write(undefined);
+    cluster.heal();
+    cluster.wait(long);
+    expect([phone, tablet].map((host) => cluster.read(host, 'cart'))).toEqual([[], []]);
+  });
 });
 
 test('[DEL-2] neither old overwrites nor the delete that follows them add records at once', () => {

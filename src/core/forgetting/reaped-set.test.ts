@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { limits } from '../limits.ts';
 import { Outbox } from '../step/outbox.ts';
 import { ReapedSet } from './reaped-set.ts';
@@ -37,4 +37,28 @@ test.each([
   const deleted = { seen: [1000, 1200, 1400].map((date) => [`w${date}`, date, [1, 1]] as const), live: [] };
   reaped.add([...reaped.lacking('cart', stale.seen, 0, 'overwritten'), ...reaped.lackingDeletion('cart', deleted, 0)]);
   expect(reaped.applyTo('cart', stale, stale.live, 2000).live).toHaveLength(left);
+});
+
+describe('[REAP-10] the record of a deletion', () => {
+  const deletedAt = (last: number) => ({
+    seen: [1000, 1200, last].map((date, at) => [`w${at}`, date, [1, 1]] as const),
+    live: [],
+  });
+  const setWith = (last: number): ReapedSet => {
+    const reaped = new ReapedSet(new Outbox('self'), { ...limits, writersMax: 3 });
+    reaped.add(reaped.lackingDeletion('cart', deletedAt(last), 0));
+    return reaped;
+  };
+
+  test('ages from the delete, however early its writers are', () => {
+    expect(setWith(9000).oldestFirst).toEqual([[expect.any(String), 9000, [1, 940]]]);
+  });
+
+  test('takes a later date of the delete only once its own has expired', () => {
+    const reaped = setWith(1400);
+    expect(reaped.lackingDeletion('cart', deletedAt(9000), 1400)).toEqual([]);
+    reaped.add(reaped.lackingDeletion('cart', deletedAt(9000), 1401));
+    expect(reaped.oldestFirst).toEqual([[expect.any(String), 9000, [1, 940]]]);
+    expect(reaped.lackingDeletion('cart', deletedAt(9000), 20_000)).toEqual([]);
+  });
 });

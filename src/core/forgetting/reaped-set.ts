@@ -5,7 +5,7 @@
  *
  *   deleted       these writes of a writer were deleted                   ─► their versions go
  *   overwritten   they were replaced, in a key with too many writers      ─► they go only beside those later writers ([REAP-9])
- *   deletion      such a key was deleted, and kept writers from this date ─► earlier overwritten writes count as deleted ([REAP-10])
+ *   deletion      such a key was deleted, and kept writers from some date ─► earlier overwritten writes count as deleted ([REAP-10])
  *
  * The invariant: only a delete removes a key's last value, and no version goes because other nodes lack it. The set covers the
  * whole room, whoever owns the keys, and two sets join by union (forgetting/reaped-anti-entropy.ts).
@@ -130,18 +130,22 @@ export class ReapedSet implements Reaped {
   }
 
   /**
-   * The `deletion` record of a deleted key, if the set lacks it. It stands for the writers that the entry has dropped, so it has the date from
-   * which the entry keeps writers. A later write that the entry lacks is one that the delete has not seen.
-   * The record's span runs from 1 to the date, so that a later deletion extends the span and counts as new.
+   * The `deletion` record of a deleted key, if the set lacks it. It stands for the writers that the entry has dropped, so its span runs from 1 to
+   * the date from which the entry keeps writers: its *reach*. A later write that the entry lacks is one that the delete has not seen.
+   * The record itself has the date of the delete, so that a full set keeps it as long as that of any other delete.
    * In a full set, a dropped writer's record may have any date up to `oldest` (`lacking`), so the deletion covers those dates too ([REAP-13]).
    */
   lackingDeletion(key: string, { seen, live }: KeyState, oldest: number): Sighting[] {
     if (live.length > 0) return [];
     const keptFrom = outnumberedBefore(seen, this.#writersMax);
     if (keptFrom < 1) return [];
-    const lastRedated = Math.min(oldest, latestDate(seen));
-    const at = keptFrom <= lastRedated && this.#shards.some(({ isFull }) => isFull) ? lastRedated + 1 : keptFrom;
-    return this.#lacking([deletionOf(key), at, [1, at]], oldest);
+    const deletedAt = latestDate(seen);
+    const lastRedated = Math.min(oldest, deletedAt);
+    const reach = keptFrom <= lastRedated && this.#shards.some(({ isFull }) => isFull) ? lastRedated + 1 : keptFrom;
+    const record: Sighting = [deletionOf(key), deletedAt, [1, reach]];
+    // A jump or another delete may have moved the date. That waits until the old date expires, or each delete of a busy key would rewrite a shard.
+    const isOutdated = (this.#find(record[0], 'memory')?.[1] ?? deletedAt) < lastRedated;
+    return isOutdated ? [record] : this.#lacking(record, oldest);
   }
 
   #lacking([fingerprint, at, spans]: Sighting, oldest: number): Sighting[] {
@@ -221,7 +225,8 @@ export class ReapedSet implements Reaped {
     const overwritten = this.#record(key, writer, 'overwritten', where);
     if (overwritten.length === 0) return deleted;
     const at = this.#dateOfOverwritten(key, writer, latestDate(overwritten), seen);
-    const isDeletedSince = at < (this.#find(deletionOf(key), where)?.[1] ?? at);
+    const reach = this.#find(deletionOf(key), where)?.[2].at(-1);
+    const isDeletedSince = reach !== undefined && at < reach;
     const hasNewer = isOutnumbered(at, seen, this.#writersMax) && live.some(({ dot }) => !covers(overwritten, dot));
     return isDeletedSince || hasNewer ? joinSeen(deleted, overwritten) : deleted;
   }
