@@ -1,5 +1,5 @@
 /** A node commits its puts at once, and one window paces their messages ([OVR-1], [PUT-18], [PUT-19]). */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { firstLimit } from '../../src/core/batching/concurrency-limit.ts';
 import { nothing } from '../../src/core/dynamo/version/state.ts';
 import { SHORT_BYTES, statesIn } from '../../src/core/message-contents.ts';
@@ -102,19 +102,6 @@ test('[OVR-1] [PUT-19] puts of bulk work that have waited for their key do not h
   expect(sentKeys(cluster, writer, since)).toEqual(['b3', 'b1', 'b2']);
 });
 
-test('[OVR-1] [PUT-19] bulk puts that single ones take along do not hold up a single put of another key', () => {
-  const cluster = ring(3);
-  const writer = cluster.host(0);
-  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
-  writer.feed({ type: 'pause', isPaused: true });
-  for (const [at, key] of ['b1', 'b2', 'b3', 'b1', 'b2', 'b3', 'b4'].entries()) {
-    const request = { ...putOf(key), value: new Uint8Array(SHORT_BYTES) };
-    writer.feed({ type: 'request', id: 1e6 + at, request, isBulk: at < 3 });
-  }
-  writer.feed({ type: 'pause', isPaused: false });
-  expect(sentKeys(cluster, writer)).toEqual(['b4', 'b1', 'b2', 'b3']);
-});
-
 test('[OVR-1] [PUT-19] a put of bulk work that has waited for its key does not wait for a whole later import', () => {
   const cluster = ring(3);
   const writer = cluster.host(0);
@@ -127,46 +114,64 @@ test('[OVR-1] [PUT-19] a put of bulk work that has waited for its key does not w
   expect(imported.filter(({ replies }) => replies.length > 0).length).toBeLessThan(many.length / 2);
 });
 
-test('[OVR-1] [PUT-19] a single put that has waited for its key does not pass one that waits in the window', () => {
-  const cluster = ring(3);
-  const writer = cluster.host(0);
-  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
-  const put = (key: string, at: number): void =>
-    writer.feed({ type: 'request', id: 1e6 + at, request: { ...putOf(key), value: new Uint8Array(SHORT_BYTES) } });
-  for (const [at, key] of ['b1', 'b1'].entries()) put(key, at);
-  writer.feed({ type: 'pause', isPaused: true });
-  put('b2', 2);
-  writer.feed({ type: 'hidden', hidden: true });
-  const since = cluster.sent.length;
-  writer.feed({ type: 'pause', isPaused: false });
-  expect(sentKeys(cluster, writer, since)).toEqual(['b2', 'b1']);
-});
-
-test('[OVR-1] [PUT-19] a single put passes the bulk work that a hidden page has flushed', () => {
-  const cluster = ring(3);
-  const writer = cluster.host(0);
-  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
-  writer.feed({ type: 'pause', isPaused: true });
-  for (const [at, key] of ['b1', 'b2', 'b3', 'b1', 'b2', 'b3', 'b3'].entries()) {
-    if (at === 6) for (const hidden of [true, false]) writer.feed({ type: 'hidden', hidden });
-    const request = { ...putOf(key), value: new Uint8Array(SHORT_BYTES) };
-    writer.feed({ type: 'request', id: 1e6 + at, request, isBulk: at < 6 });
+describe('[OVR-1] [PUT-19] in a held prefix, where a put waits for an earlier one of its key', () => {
+  function holder() {
+    const cluster = ring(3);
+    const writer = cluster.host(0);
+    cluster.answer(writer, { kind: 'hold', prefix: 'b' });
+    let id = 1e6;
+    const putAll = (isBulk: boolean, keys: readonly string[]): void => {
+      const value = new Uint8Array(SHORT_BYTES);
+      for (const key of keys) writer.feed({ type: 'request', id: id++, request: { ...putOf(key), value }, isBulk });
+    };
+    return {
+      single: (...keys: string[]) => putAll(false, keys),
+      bulk: (...keys: string[]) => putAll(true, keys),
+      hide: (hidden: boolean) => writer.feed({ type: 'hidden', hidden }),
+      pause: () => writer.feed({ type: 'pause', isPaused: true }),
+      /** Returns the keys that the node then sends. */
+      resume(): string[] {
+        const since = cluster.sent.length;
+        writer.feed({ type: 'pause', isPaused: false });
+        return sentKeys(cluster, writer, since);
+      },
+    };
   }
-  writer.feed({ type: 'pause', isPaused: false });
-  expect(sentKeys(cluster, writer)).toEqual(['b3', 'b1', 'b2']);
-});
 
-test('[OVR-1] [PUT-19] a single put that waits for its key takes the bulk put of that key along', () => {
-  const cluster = ring(3);
-  const writer = cluster.host(0);
-  cluster.answer(writer, { kind: 'hold', prefix: 'b' });
-  writer.feed({ type: 'pause', isPaused: true });
-  for (const [at, key] of ['b1', 'b2', 'b3', 'b3'].entries()) {
-    const request = { ...putOf(key), value: new Uint8Array(SHORT_BYTES) };
-    writer.feed({ type: 'request', id: 1e6 + at, request, isBulk: at < 3 });
-  }
-  writer.feed({ type: 'pause', isPaused: false });
-  expect(sentKeys(cluster, writer)).toEqual(['b3', 'b1', 'b2']);
+  test('a single put takes the bulk put of its key along', () => {
+    const { single, bulk, pause, resume } = holder();
+    pause();
+    bulk('b1', 'b2', 'b3');
+    single('b3');
+    expect(resume()).toEqual(['b3', 'b1', 'b2']);
+  });
+
+  test('bulk puts that single ones take along do not hold up a single put of another key', () => {
+    const { single, bulk, pause, resume } = holder();
+    pause();
+    bulk('b1', 'b2', 'b3');
+    single('b1', 'b2', 'b3', 'b4');
+    expect(resume()).toEqual(['b4', 'b1', 'b2', 'b3']);
+  });
+
+  test('a single put that has waited for its key does not pass one that waits in the window', () => {
+    const { single, hide, pause, resume } = holder();
+    single('b1', 'b1');
+    pause();
+    single('b2');
+    hide(true);
+    expect(resume()).toEqual(['b2', 'b1']);
+  });
+
+  test('a single put passes the bulk work that a hidden page has flushed', () => {
+    const { single, bulk, hide, pause, resume } = holder();
+    pause();
+    bulk('b1', 'b2', 'b3', 'b1', 'b2', 'b3');
+    hide(true);
+    hide(false);
+    single('b3');
+    expect(resume()).toEqual(['b3', 'b1', 'b2']);
+  });
 });
 
 test('[OVR-1] an abort drops a request that waits, unless the node has committed it', () => {
