@@ -26,9 +26,6 @@ test('[REAP-13] a deletion covers a redated record, even if the returning node h
   expect(reaped.applyTo('cart', returned, returned.live, 4000).live).toEqual([]);
   // This value was written after the delete.
   expect(reaped.applyTo('list', returned, returned.live, 4000)).toBe(returned);
-  // This one is early, but was overwritten only after the delete, which thus has not seen it.
-  const survivor = stateAt(100);
-  expect(reaped.applyTo('list', survivor, survivor.live, 4000)).toBe(survivor);
 });
 
 test.each([

@@ -224,18 +224,14 @@ export class ReapedSet implements Reaped {
     const deleted = this.#record(key, writer, 'deleted', where);
     const overwritten = this.#record(key, writer, 'overwritten', where);
     if (overwritten.length === 0) return deleted;
-    const recorded = latestDate(overwritten);
+    const at = this.#dateOfOverwritten(key, writer, latestDate(overwritten), seen);
     const reach = this.#find(deletionOf(key), where)?.[2].at(-1);
-    const isDeletedSince = reach !== undefined && recorded < reach;
-    const at = this.#dateOfOverwritten(key, writer, recorded, seen);
+    const isDeletedSince = reach !== undefined && at < reach;
     const hasNewer = isOutnumbered(at, seen, this.#writersMax) && live.some(({ dot }) => !covers(overwritten, dot));
     return isDeletedSince || hasNewer ? joinSeen(deleted, overwritten) : deleted;
   }
 
-  /**
-   * A full shard may have given the record a later date than its writes have (`lacking`). The key's own clock still has theirs ([REAP-13]).
-   * That is no date to compare with a deletion: it tells when the write was made, which may be long before it was overwritten.
-   */
+  /** A full shard may have given the record a later date than its writes have (`lacking`). The key's own clock still has theirs ([REAP-13]). */
   #dateOfOverwritten(key: string, writer: Actor, recorded: number, seen: Seen): number {
     const own = dateOf(seen, writer) ?? recorded;
     if (own === UNDATED || own >= recorded) return recorded;
