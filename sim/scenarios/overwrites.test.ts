@@ -1,5 +1,6 @@
 /** Only a delete removes a key's last value ([REAP-9]). In these rooms, the newer version is on a phone that may never return. */
 import { describe, expect, test } from 'vitest';
+import type { Host } from '../world/host.ts';
 import { Cluster, type Setup } from './cluster.ts';
 import { addRecords, day, forgetOverwrites, recordsOn, remembers, short } from './forgetting.fixture.ts';
 
@@ -31,6 +32,16 @@ function room({ limits, times }: Setup = {}) {
     cluster.wait(1000);
   };
   return { cluster, phone, tablet, write, overwrite, leaveOnTablet, returnWithoutPhone };
+}
+
+/** Each page load writes the key once, without waiting for the other nodes. */
+function writeOffline(cluster: Cluster, host: Host, loads: number): void {
+  for (let load = 0; load < loads; load++) {
+    cluster.world.stop(host, 'close');
+    cluster.world.start(host);
+    cluster.until(() => host.joined, 'the page to open');
+    cluster.put(host, 'cart', 'new', cluster.get(host, 'cart'));
+  }
 }
 
 describe.each([1, 60])('a value that %i page loads have overwritten', (loads) => {
@@ -133,6 +144,30 @@ describe('[REAP-13] if earlier deletions have filled the set, a deleted value do
     expect(readAfterReturn()).toEqual([['new'], ['new']]);
   });
 
+  test('whose record a device that was cut off has redated past the deletion', () => {
+    const { cluster, phone, tablet, write, overwrite } = fullRoom();
+    cluster.restart(tablet);
+    const laptop = cluster.join();
+    cluster.settle();
+    cluster.crash(tablet);
+    for (const loads of [1, 10]) {
+      overwrite(loads);
+      cluster.wait(20 * day);
+    }
+    addRecords(phone, laptop, 'other', 2000, 100);
+    cluster.wait(5000);
+    cluster.isolate(laptop);
+    writeOffline(cluster, phone, 2);
+    write(undefined);
+    cluster.wait(long);
+    writeOffline(cluster, laptop, 1);
+    cluster.heal();
+    cluster.wait(15_000);
+    cluster.restart(tablet);
+    cluster.wait(30_000);
+    expect(cluster.hosts.map((host) => cluster.read(host, 'cart'))).toEqual([['new'], ['new'], ['new']]);
+  });
+
   test('that a device has overwritten and deleted offline, with dates from before its long absence', () => {
     const { cluster, phone, tablet, write } = fullRoom();
     cluster.restart(tablet);
@@ -140,12 +175,8 @@ describe('[REAP-13] if earlier deletions have filled the set, a deleted value do
     cluster.wait(100 * day);
     addRecords(tablet, phone, 'other', 2000, 900);
     cluster.isolate(phone);
-    for (let load = 0; load < 45; load++) {
-      if (load > 0) cluster.world.stop(phone, 'close');
-      cluster.world.start(phone);
-      cluster.until(() => phone.joined, 'the page to open');
-      write('new');
-    }
+    cluster.world.start(phone);
+    writeOffline(cluster, phone, 45);
     write(undefined);
     cluster.heal();
     cluster.wait(long);
