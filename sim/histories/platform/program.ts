@@ -56,7 +56,9 @@ export class Program {
 
   /** Like `call`. Resolves with undefined if the program ends first. */
   async do<T>(work: () => T | Promise<T>): Promise<T | undefined> {
-    return this.#state === 'ended' ? undefined : Promise.race([this.call(work), this.ended]);
+    if (this.#state === 'ended') return undefined;
+    // The result of `putMany` begins its work in `then`, which must run as this program too.
+    return Promise.race([this.call(() => Promise.resolve(work())), this.ended]);
   }
 
   /** One timer, message or event of the disk. */

@@ -104,7 +104,7 @@ export class SendWindow {
 
   #size(now: number): number {
     const since = now - this.#pace.horizonMs(this.roundTripMs);
-    while ((this.#echoes[0]?.at ?? now) < since) this.#echoes.shift();
+    while ((this.#echoes[0]?.at ?? since) < since) this.#echoes.shift();
     const recentBytes = this.#read - (this.#echoes[0]?.readBefore ?? this.#read);
     return Math.min(mostBytes, this.#pace.leastBytes + recentBytes);
   }
