@@ -51,6 +51,7 @@ export class SentOnceChecker {
   stepped(id: NodeId, input: Input, { sends }: Ready): void {
     // A link takes the values with it that were on their way. Those that have arrived are on the peer's disk.
     if (input.type === 'peer-down') this.#counts.get(`${id} ${input.peer}`)?.names.clear();
+    if (input.type === 'write-failed') this.#pagesRefused(id);
     if (input.type === 'message')
       for (const { key, dot } of longValuesIn(input.message))
         this.#count(id, input.from).got.add(`${key} ${dotName(dot)}`);
@@ -63,6 +64,16 @@ export class SentOnceChecker {
 
   #refused({ names }: Count, id: number): void {
     for (const [name, message] of names) if (message.type === 'store' && message.id === id) names.delete(name);
+  }
+
+  /** No answer to a page of a pull says that the disk has refused it. */
+  #pagesRefused(id: NodeId): void {
+    for (const { to, names } of this.#counts.values()) {
+      if (to !== id) continue;
+      const pages = new Set([...names.values()].filter(({ type }) => type === 'page'));
+      for (const { key, dot } of [...pages].flatMap((page) => [...longValuesIn(page)]))
+        if (key !== undefined && !this.#nodes.get(id)?.knows(key, dot)) names.delete(`${key} ${dotName(dot)}`);
+    }
   }
 
   #count(from: NodeId, to: NodeId): Count {
