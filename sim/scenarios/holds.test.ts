@@ -169,6 +169,27 @@ describe('a node that holds a prefix', () => {
     expect([storedBy(kept), [...kept.disk.keys()].length]).toEqual([30, 40]);
   });
 
+  test('[RETRY-1] [RETRY-2] does not keep refilling a keeper with a full disk, but does when that has space', () => {
+    const cluster = new Cluster(5);
+    const kept = cluster.world.addKeptNode(keeperZone);
+    const host = cluster.host(0);
+    fill(cluster, 40);
+    holder(cluster, host).until('live');
+    meet(cluster, host, kept);
+    cluster.wait(10_000);
+    kept.disk.full = true;
+    for (let at = 0; at < 10; at++) replace(cluster, host, `todo/${at}`, 'jam');
+    cluster.wait(90_000);
+    const since = cluster.world.now;
+    cluster.wait(150_000);
+    expect(cluster.sends('store', since).filter(({ to }) => to === kept.id)).toEqual([]);
+    kept.disk.full = false;
+    replace(cluster, host, 'todo/10', undefined);
+    const hasAll = (): boolean =>
+      [...host.disk.keys()].every((key) => `${cluster.onDisk(kept, key)}` === `${cluster.onDisk(host, key)}`);
+    cluster.until(hasAll, 'the refills', 10_000);
+  });
+
   test('[HOLD-3] refills owners through its home, as a visitor in a crowd', () => {
     const crowd = new SmallCrowd(4);
     crowd.keepVisiting();

@@ -120,6 +120,7 @@ export function createSubsystems(env: Environment, uptime: Uptime) {
     refills,
     entrance,
     isAboutToBePut: (key) => commitFirst.isWaiting(key),
+    isRefusing: (peer) => refusing.isPaused(peer),
     beingPut: (key) => puts.versionsOf(key),
     importing,
     note: () => note.write(),

@@ -44,6 +44,8 @@ export interface HoldParts {
   readonly entrance: Entrance;
   /** Whether a put of the key has yet to leave this node. It will bring the key to the owners. */
   isAboutToBePut(key: string): boolean;
+  /** Whether copies for the peer are paused, since its disk has refused one. The hold compares again when the peer has space ([RETRY-2]). */
+  isRefusing(peer: NodeId): boolean;
   /** The versions of this node's puts of the key that are under way. */
   beingPut(key: string): readonly Told[];
   readonly importing: { readonly isUnderWay: boolean };
@@ -269,7 +271,7 @@ export class Hold implements ReplicaSink {
   }
 
   refill(node: NodeId, key: string, theirs: KeyState<Told>): void {
-    if (this.#parts.isAboutToBePut(key)) return;
+    if (this.#parts.isAboutToBePut(key) || this.#parts.isRefusing(node)) return;
     this.#parts.refills.add(node, key, dotsInBoth(this.context(key).live, theirs.live));
   }
 
