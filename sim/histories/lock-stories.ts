@@ -152,6 +152,25 @@ export const lockStories: Readonly<Record<string, Story>> = {
     },
   ),
 
+  '[KEEP-16] a get that is under way when its tab joins the ring of the keeper sees the kept puts': kept(
+    async (world) => {
+      const many = Array.from({ length: 150 }, (_, at) => `key${at}`);
+      const putAll = ({ tab, store }: Page, value: string) =>
+        tab.do(() => store.putMany(many.map((key) => [key, value])));
+      await world.visit(await world.found(), (page) => putAll(page, 'kept').then(() => world.synced(page)));
+      const device = world.addDevice();
+      device.connection.state = 'offline';
+      // The first get of a long value waits for the disk.
+      await world.visit(device, (page) => putAll(page, '.'.repeat(600)));
+      const page = await world.open(device);
+      device.connection.state = 'up';
+      assert.ok(await until(() => page.state.reach === 'keeper', 10_000, 1));
+      const get = (key: string, ms: number) => sleep(ms).then(() => page.tab.do(() => page.store.get(key)));
+      const gets = await Promise.all(many.map(get));
+      assert.equal(gets.filter((each) => !each?.values.includes('kept')).length, 0);
+    },
+  ),
+
   '[WATCH-6] a watch that began offline says met when the keeper confirms its value': kept(async (world) => {
     const device = await world.found();
     await world.visit(device, (page) => writeAll(page, 'old'));

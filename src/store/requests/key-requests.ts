@@ -129,11 +129,15 @@ export class KeyRequests {
     return versionsOf(key, siblings === outcome.siblings ? outcome : { ...outcome, siblings }, codec, this.#cipher);
   }
 
-  /** Reads again if the keeper's link was missing ([KEEP-16]). A page that wakes may learn only during the read that its socket is dead. */
+  /**
+   * Reads again if the keeper's link was missing at the start or the end of the read ([KEEP-16]). The link may come too late for the read, and a
+   * page that wakes may learn only during the read that its socket is dead.
+   */
   async #readWithKeeper(key: string, options: Options): Promise<GetOutcome> {
+    const wasMissing = this.#awaitsKeeper(key);
     const outcome = await this.read(key, options);
     const hasOwnQuorum = Boolean(options.r) && outcome.quorum === 'met';
-    if (hasOwnQuorum || options.search || !this.#awaitsKeeper(key)) return outcome;
+    if (hasOwnQuorum || options.search || !(wasMissing || this.#awaitsKeeper(key))) return outcome;
     await this.#keeperLink(options.signal);
     return this.read(key, options);
   }
