@@ -134,17 +134,17 @@ export class KeyRequests {
    * page that wakes may learn only during the read that its socket is dead.
    */
   async #readWithKeeper(key: string, options: Options): Promise<GetOutcome> {
-    const wasMissing = this.#awaitsKeeper(key);
+    const wasExpected = this.#expectsKeeper();
     const outcome = await this.read(key, options);
     const hasOwnQuorum = Boolean(options.r) && outcome.quorum === 'met';
-    if (hasOwnQuorum || options.search || !(wasMissing || this.#awaitsKeeper(key))) return outcome;
+    if (hasOwnQuorum || options.search || !this.#awaitsKeeper(key, wasExpected)) return outcome;
     await this.#keeperLink(options.signal);
     return this.read(key, options);
   }
 
   /** A held key is on this tab's disk, and its edits never wait for a link. */
-  #awaitsKeeper(key: string): boolean {
-    return this.#expectsKeeper() && !this.#holds(key);
+  #awaitsKeeper(key: string, wasExpected = false): boolean {
+    return (wasExpected || this.#expectsKeeper()) && !this.#holds(key);
   }
 
   /** The expectation ends by itself. A deadline here would run out while the page is frozen. */
