@@ -169,25 +169,44 @@ describe('a node that holds a prefix', () => {
     expect([storedBy(kept), [...kept.disk.keys()].length]).toEqual([30, 40]);
   });
 
-  test('[RETRY-1] [RETRY-2] does not keep refilling a keeper with a full disk, but does when that has space', () => {
-    const cluster = new Cluster(5);
-    const kept = cluster.world.addKeptNode(keeperZone);
-    const host = cluster.host(0);
-    fill(cluster, 40);
-    holder(cluster, host).until('live');
-    meet(cluster, host, kept);
-    cluster.wait(10_000);
-    kept.disk.full = true;
-    for (let at = 0; at < 10; at++) replace(cluster, host, `todo/${at}`, 'jam');
-    cluster.wait(90_000);
-    const since = cluster.world.now;
-    cluster.wait(150_000);
-    expect(cluster.sends('store', since).filter(({ to }) => to === kept.id)).toEqual([]);
-    kept.disk.full = false;
-    replace(cluster, host, 'todo/10', undefined);
-    const hasAll = (): boolean =>
-      [...host.disk.keys()].every((key) => `${cluster.onDisk(kept, key)}` === `${cluster.onDisk(host, key)}`);
-    cluster.until(hasAll, 'the refills', 10_000);
+  describe('beside a keeper that has refused its keys for a while', () => {
+    function refusedHolder() {
+      const cluster = new Cluster(5);
+      const kept = cluster.world.addKeptNode(keeperZone);
+      const [host, other] = [cluster.host(0), cluster.host(1)];
+      fill(cluster, 40);
+      for (const each of [host, other]) holder(cluster, each).until('live');
+      meet(cluster, host, other, kept);
+      cluster.wait(10_000);
+      kept.disk.full = true;
+      for (let at = 0; at < 10; at++) replace(cluster, host, `todo/${at}`, 'jam');
+      cluster.wait(90_000);
+      const storesSince = (since: number) =>
+        cluster.sends('store', since).filter(({ from, to }) => from === host.id && to === kept.id);
+      return { cluster, host, other, kept, storesSince };
+    }
+
+    test('[RETRY-1] [RETRY-2] does not keep refilling it, but does when that has space', () => {
+      const { cluster, host, kept, storesSince } = refusedHolder();
+      const since = cluster.world.now;
+      cluster.wait(150_000);
+      expect(storesSince(since)).toEqual([]);
+      kept.disk.full = false;
+      replace(cluster, host, 'todo/10', undefined);
+      const isKept = (key: string): boolean => `${cluster.onDisk(kept, key)}` === `${cluster.onDisk(host, key)}`;
+      cluster.until(() => [...host.disk.keys()].every(isKept), 'the refills', 10_000);
+    });
+
+    test("[HOLD-3] still passes another device's delete on, which may free space", () => {
+      const { cluster, host, other, kept, storesSince } = refusedHolder();
+      const since = cluster.world.now;
+      const { context } = cluster.get(other, 'todo/20');
+      cluster.cut([other], [kept]);
+      cluster.begin(other, 'todo/20', undefined, { context });
+      cluster.until(() => cluster.onDisk(host, 'todo/20').length === 0, 'the delete');
+      cluster.world.stop(other, 'close');
+      cluster.until(() => storesSince(since).some(({ message }) => message.key === 'todo/20'), 'the refill', 30_000);
+    });
   });
 
   test('[HOLD-3] refills owners through its home, as a visitor in a crowd', () => {

@@ -44,7 +44,6 @@ export interface HoldParts {
   readonly entrance: Entrance;
   /** Whether a put of the key has yet to leave this node. It will bring the key to the owners. */
   isAboutToBePut(key: string): boolean;
-  /** Whether copies for the peer are paused, since its disk has refused one. The hold compares again when the peer has space ([RETRY-2]). */
   isRefusing(peer: NodeId): boolean;
   /** The versions of this node's puts of the key that are under way. */
   beingPut(key: string): readonly Told[];
@@ -241,6 +240,10 @@ export class Hold implements ReplicaSink {
     return this.#parts.replica.isRefusing || this.#parts.importing.isUnderWay;
   }
 
+  isRefusing(node: NodeId): boolean {
+    return this.#parts.isRefusing(node);
+  }
+
   context(key: string): KeyState {
     return this.#parts.replica.state(key);
   }
@@ -271,7 +274,7 @@ export class Hold implements ReplicaSink {
   }
 
   refill(node: NodeId, key: string, theirs: KeyState<Told>): void {
-    if (this.#parts.isAboutToBePut(key) || this.#parts.isRefusing(node)) return;
+    if (this.#parts.isAboutToBePut(key)) return;
     this.#parts.refills.add(node, key, dotsInBoth(this.context(key).live, theirs.live));
   }
 

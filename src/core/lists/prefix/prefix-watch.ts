@@ -386,6 +386,8 @@ export class PrefixWatch {
     source.needsCheck = false;
     const isLasting = difference === examined?.difference;
     if (difference === 0 || (isLasting && now - examined.at < EXAMINE_AGAIN_MS)) return;
+    // The source would refuse the same refills again, and a full keeper would never fall asleep ([RETRY-5]).
+    if (isLasting && this.#sink.kind === 'replica' && this.#sink.isRefusing(source.node)) return;
     source.examined = { difference, at: now, isLasting };
     source.compareAll();
     this.#ask(source);

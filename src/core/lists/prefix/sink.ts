@@ -39,6 +39,8 @@ export interface ReplicaSink extends AnySink {
   readonly kind: 'replica';
   /** Whether a check of the checksums must wait: the disk has refused its last write, or an import has yet to reach the sources. */
   readonly isBoundToDiffer: boolean;
+  /** Whether copies for the node are paused, since its disk has refused one ([RETRY-1]). */
+  isRefusing(node: NodeId): boolean;
   /** The number of the last disk write under way for these keys; undefined if all are committed. */
   uncommitted(keys: readonly string[]): number | undefined;
   /** Whether the node is known to have all records of a reaped set with this digest. */
