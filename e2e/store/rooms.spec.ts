@@ -23,13 +23,13 @@ const alarms = (page: Page) => page.evaluate(() => tabring.view().alarms.map(({ 
 const rooms = (page: Page) => page.evaluate(() => invitedPage.library.listRooms());
 const synced = (page: Page) => page.evaluate(() => invitedPage.library.openSync(tabring).whenSynced());
 
-/** Resolves with 'erased', or with the error's name and its number of keys. */
+/** Resolves with 'erased', or with the error's name and its number of keys, or else its message. */
 const erase = (page: Page, force = false): Promise<string> =>
   page.evaluate(
     (force) =>
       invitedPage.library.eraseRoom(invitedPage.options, { force }).then(
         () => 'erased',
-        ({ name, unsynced }) => `${name} ${unsynced}`,
+        ({ name, unsynced, message }) => `${name} ${unsynced ?? message}`,
       ),
     force,
   );

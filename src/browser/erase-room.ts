@@ -19,7 +19,7 @@ import { forgetRoom, invitationsOf, type RoomHere } from './identity/room-notes.
 import { findRoom } from './identity/stored-rooms.ts';
 import { clearDatabase, removeDatabase } from './indexeddb/contents.ts';
 import { allRecords, deleteRecords, type NamespaceRecord } from './indexeddb/namespaces.ts';
-import { unsyncedIn } from './indexeddb/unsynced.ts';
+import { unsyncedInAll } from './indexeddb/unsynced.ts';
 
 /** In ms. A store first waits up to 3 s for its collections' edits. A tab that has not closed its store by then is frozen. */
 const closingMs = 4000;
@@ -88,7 +88,7 @@ async function countUnsynced(prefixes: readonly string[]): Promise<number> {
   const nodes = await nodesOf(prefixes);
   // In this order, an edit that is committed meanwhile is in one of the counts.
   const editing = await answered(countEditing(nodes));
-  const found = await answered(Promise.all(nodes.map(unsyncedIn)));
+  const found = await answered(unsyncedInAll(nodes));
   const keys = found.flatMap(({ states, damaged }) => [...states.map(({ key }) => key), ...damaged]);
   return Math.max(editing, new Set(keys).size);
 }
@@ -101,7 +101,7 @@ async function countAfterHeirs(prefixes: readonly string[]): Promise<number> {
 
 /** Their authors may never return. */
 async function countSecondHand(prefixes: readonly string[]): Promise<number> {
-  const found = await answered(Promise.all((await nodesOf(prefixes)).map(unsyncedIn)));
+  const found = await answered(unsyncedInAll(await nodesOf(prefixes)));
   return new Set(found.flatMap(({ secondHand }) => secondHand)).size;
 }
 

@@ -23,14 +23,17 @@ export const peekKey = (name: string, read: Read): Promise<Found> =>
     readKey(await new Log(database, new Damage()).open(Promise.resolve(), read.key), read, false),
   );
 
-/** Rejects as `peek` does. Calls `onMissing` first if there is no such database. */
+/** Rejects as `peek` does. Calls `onGone` first if there is no such database, or a tab begins to delete it. */
 export async function withDatabase<T>(
   name: string,
   use: (database: IDBDatabase) => Promise<T>,
-  onMissing?: () => void,
+  onGone?: () => void,
 ): Promise<T> {
-  const database = unwrap(await openExisting(name, onMissing));
-  database.addEventListener('versionchange', () => database.close());
+  const database = unwrap(await openExisting(name, onGone));
+  database.addEventListener('versionchange', ({ newVersion }) => {
+    if (newVersion === null) onGone?.();
+    database.close();
+  });
   try {
     if (database.version > databaseVersion) throw new Error('a newer version of this page has written the database');
     return await use(database);

@@ -21,14 +21,24 @@ interface Unsynced {
 const nothing = (): Unsynced => ({ states: [], secondHand: [], damaged: [] });
 
 /** The tab of the database may be open. There are no keys if there is no such database. Rejects if it cannot be read. */
-export async function unsyncedIn(name: string): Promise<Unsynced> {
+export const unsyncedIn = async (name: string): Promise<Unsynced> => (await unlessGone(name)) ?? nothing();
+
+/** An heir may take one of the databases over meanwhile. Its keys are then in another one, which may have been read before. */
+export async function unsyncedInAll(names: readonly string[]): Promise<Unsynced[]> {
+  const found = await Promise.all(names.map(unlessGone));
+  if (found.every((each) => each !== undefined)) return found;
+  return unsyncedInAll(names.filter((_, at) => found[at] !== undefined));
+}
+
+/** Undefined if the database is missing, or being deleted. */
+async function unlessGone(name: string): Promise<Unsynced | undefined> {
   let isThere = true;
-  const missing = (): void => {
+  const gone = (): void => {
     isThere = false;
   };
-  return withDatabase(name, readUnsynced, missing).catch((error: unknown) => {
+  return withDatabase(name, readUnsynced, gone).catch((error: unknown) => {
     if (isThere && !(error instanceof BlockedError)) throw error;
-    return nothing();
+    return undefined;
   });
 }
 
