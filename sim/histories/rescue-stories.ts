@@ -328,6 +328,21 @@ export const rescueStories: Readonly<Record<string, Story>> = {
   '[SEC-27] two members who have revoked the same invitation end in one room': unkept(twoBranches),
   '[SEC-27] two members who have revoked at a forgetful keeper end in one room': kept(twoBranches),
 
+  '[SEAL-8] the data key of a joined branch is not behind its values': unkept(async (world) => {
+    const [ada, ben] = [await world.found(), world.addDevice()];
+    await meet(world, ada, ben, world.addDevice());
+    await revoke(world, ada);
+    await revoke(world, ben);
+    await meet(world, ada);
+    const ofBranch = world.ledger.edits.findLast(({ name }) => name.startsWith('title'));
+    const [bens, adas] = [await world.open(ben), await world.open(ada, world.invitation)];
+    await soon(() => adas.state.branched);
+    await adas.tab.do(() => joinBranches(adas.store));
+    await soon(() => ofBranch && adas.shown.has(ofBranch) && adas.state.saved === 'devices');
+    await adas.tab.close();
+    await soon(() => ofBranch && bens.shown.has(ofBranch));
+  }),
+
   '[SEC-29] edits that only the lost phone has confirmed are unsynced again': unkept(async (world) => {
     const ada = await world.found();
     await meet(world, ada, world.addDevice());

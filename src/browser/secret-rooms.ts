@@ -177,6 +177,7 @@ class SecretRoom implements Room {
     const { prefixes, revoked, branches, strays, known } = await relativesOf(this.#whole, named, record);
     // Another tab may have found them first, and have closed since.
     const noted = await recordOf(this.#whole.prefix);
+    if (prefixes.length > 0) await this.#noteDataKeysOf(prefixes);
     this.#branches = branches;
     this.#extend([...prefixes, ...(noted?.former ?? [])], [...revoked, ...(noted?.revoked ?? [])]);
     this.#strays = strays.filter((prefix) => !this.#whole.prefixes.includes(prefix));
@@ -191,8 +192,15 @@ class SecretRoom implements Room {
   async #takeStrays(): Promise<void> {
     const strays = this.#strays;
     this.#strays = [];
+    await this.#noteDataKeysOf(strays);
     this.#extend(strays, strays);
     await this.#retire(strays);
+  }
+
+  /** The room may lack the data keys of these databases, as it does those of another branch. It must get them before their values. */
+  async #noteDataKeysOf(prefixes: readonly string[]): Promise<void> {
+    const records = await allRecords();
+    this.#secrets.noteDataKeys(prefixes.flatMap((prefix) => records.get(prefix)?.dataKeys ?? []));
   }
 
   #extend(former: readonly string[], revoked: readonly string[]): void {
@@ -208,9 +216,6 @@ class SecretRoom implements Room {
       if (!isServerless(prefix)) noteRetired(prefix);
     }
     this.#lostWitnesses += 1;
-    // The room may lack the data keys of these databases, as it does those of another branch.
-    const records = await allRecords();
-    this.#secrets.noteDataKeys(prefixes.flatMap((prefix) => records.get(prefix)?.dataKeys ?? []));
     await this.#note();
     evict({ kind: 'replaced', prefixes: [...prefixes] });
   }

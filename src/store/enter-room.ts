@@ -157,7 +157,10 @@ function becomeHeir(parts: StoreParts): void {
       deadlines: parts.driver.deadlines,
       closed: parts.driver.closed,
       after: () => parts.node.env.times.heirAfter,
-      inherit: (node, orphan) => inherit(node, orphan, (request) => parts.driver.request(request), orphans.loans),
+      async inherit(node, orphan) {
+        await parts.keyRecords?.completeNow();
+        await inherit(node, orphan, (request) => parts.driver.request(request), orphans.loans);
+      },
       changed: () => parts.changeEvents.membership(),
       scanned: () => void parts.otherTabs?.look(),
     });
@@ -170,6 +173,7 @@ function becomeHeir(parts: StoreParts): void {
       driver: parts.driver,
       node: parts.node,
       inheritAll: async () => parts.orphanHandoff?.takeOverAll(),
+      recordDataKeys: async () => parts.keyRecords?.completeNow(),
       changed: () => parts.sync.changed(),
     });
 }

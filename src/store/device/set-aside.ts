@@ -27,6 +27,8 @@ interface Host {
   readonly nodes: SetAsideNodes;
   /** Takes over the profile's closed tabs, which include those of trusted secrets. */
   inheritAll(): Promise<void>;
+  /** Gives the room the data keys of the databases ([SEAL-8]). */
+  recordDataKeys(): Promise<void>;
   changed(): void;
 }
 
@@ -103,6 +105,7 @@ export class SetAside {
 
   async #siftAll(databases: readonly { readonly name: string }[]): Promise<void> {
     this.#againAt = this.#host.driver.deadlines.now() + wakingRetryDelay(this.#retries++);
+    await this.#host.recordDataKeys();
     const room = databases.length === 0 ? { states: new Map(), lacksKeeper: false } : await this.#statesInRoom();
     const left = new Set<string>();
     const errors: unknown[] = [];

@@ -63,6 +63,12 @@ export class KeyRecords {
       this.#readAll();
   }
 
+  /** For the values of another database, which must not be ahead of their keys. It does not wait for the room's records. Never rejects. */
+  completeNow(): Promise<void> {
+    this.look();
+    return this.#complete();
+  }
+
   /**
    * Stores all known keys under the one that a revocation is about to bring. Afterwards, this device might close before it has a link again.
    * So it waits while the keeper lacks the record. A full keeper refuses a whole commit, and the record may have shared one with other values.
@@ -105,14 +111,13 @@ export class KeyRecords {
     const known = this.#keys.later();
     // The list grows during the loop, so a key leads to the keys of its own record.
     for (const key of known) this.#keys.learn(this.#listedUnder(key));
-    const { key, isRecovered } = this.#keys.present;
+    const { key } = this.#keys.present;
     const before = this.#looked;
     if (key.text === before.text && known.length === before.count) return;
     this.#looked = { text: key.text, count: known.length };
     this.#transport.noteDataKeys?.(known.map(({ text }) => text));
     if (known.length > before.count) for (const listener of this.#listeners) listener();
-    if (key === this.#keys.first || isRecovered || this.#isReadOnly) return;
-    void Promise.resolve(this.loaded()).then(() => this.#complete(key));
+    void Promise.resolve(this.loaded()).then(() => this.#complete());
   }
 
   #listedUnder(key: DataKey): string[] {
@@ -123,8 +128,10 @@ export class KeyRecords {
     });
   }
 
-  /** Writes the key's record if that lacks a known key, as after two branches of the room were joined. */
-  async #complete(key: DataKey): Promise<void> {
+  /** Writes the present key's record if that lacks a known key, as after two branches of the room were joined. */
+  async #complete(): Promise<void> {
+    const { key, isRecovered } = this.#keys.present;
+    if (key === this.#keys.first || isRecovered || this.#isReadOnly) return;
     const listed = this.#listedUnder(key);
     if (this.#otherThan(key).some((text) => !listed.includes(text))) await this.#write(key);
   }
