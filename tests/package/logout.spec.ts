@@ -41,6 +41,14 @@ async function expectOtherRoom(page: Page, link: string): Promise<void> {
   await expect(page.getByLabel('Title')).toHaveCount(0);
 }
 
+/** A logout asks before it erases until the revoked invitation's database is sifted and deleted, and the server has its keys. */
+async function expectSifted(page: Page): Promise<void> {
+  const nodes = () =>
+    page.evaluate(async () => (await indexedDB.databases()).filter(({ name = '' }) => /\/[a-z2-7]{12}$/.test(name)));
+  await expect.poll(nodes).toHaveLength(1);
+  await expect(statusOf(page)).toHaveText('Saved on the server');
+}
+
 async function logOut(page: Page): Promise<void> {
   await choose(page, 'Remove from this device', 'Log out');
   await expect(page.locator('body')).toContainText(removed);
@@ -117,6 +125,7 @@ test('a tab from before a revocation says that it cannot save, invites nobody, a
   await expect(stale.getByRole('button', { name: 'Paste an invitation' })).toBeVisible();
   await expect(stale.getByRole('button', { name: 'Invite', exact: true })).toHaveCount(0);
 
+  await expectSifted(fresh);
   await logOut(fresh);
   await expect(stale.locator('body')).toContainText(removed);
   await expect.poll(() => stale.evaluate(() => [location.hash, ...Object.keys(sessionStorage)])).toEqual(['']);
@@ -145,6 +154,7 @@ test('what is typed into a tab from before a revocation never reads as saved', a
   await type(stale, 'rum');
   await expect(statusOf(stale)).toHaveText('Changes are not being saved');
 
+  await expectSifted(fresh);
   await logOut(fresh);
   await expect(stale.locator('body')).toContainText(removed);
 });
