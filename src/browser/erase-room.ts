@@ -83,12 +83,14 @@ async function removeAll(here: RoomHere, force: boolean): Promise<void> {
 const nodesOf = async (prefixes: readonly string[]): Promise<string[]> =>
   nodesAmong(await answered(browserApis.databaseNames()), prefixes);
 
+const unsyncedOf = (prefixes: readonly string[]) =>
+  answered(unsyncedInAll(async () => nodesAmong(await browserApis.databaseNames(), prefixes)));
+
 /** Edits that are on no disk yet count as at least one key. */
 async function countUnsynced(prefixes: readonly string[]): Promise<number> {
-  const nodes = await nodesOf(prefixes);
   // In this order, an edit that is committed meanwhile is in one of the counts.
-  const editing = await answered(countEditing(nodes));
-  const found = await answered(unsyncedInAll(nodes));
+  const editing = await answered(countEditing(await nodesOf(prefixes)));
+  const found = await unsyncedOf(prefixes);
   const keys = found.flatMap(({ states, damaged }) => [...states.map(({ key }) => key), ...damaged]);
   return Math.max(editing, new Set(keys).size);
 }
@@ -101,7 +103,7 @@ async function countAfterHeirs(prefixes: readonly string[]): Promise<number> {
 
 /** Their authors may never return. */
 async function countSecondHand(prefixes: readonly string[]): Promise<number> {
-  const found = await answered(unsyncedInAll(await nodesOf(prefixes)));
+  const found = await unsyncedOf(prefixes);
   return new Set(found.flatMap(({ secondHand }) => secondHand)).size;
 }
 

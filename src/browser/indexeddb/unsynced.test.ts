@@ -17,17 +17,23 @@ async function write(database: string, key: string): Promise<void> {
   await store.put(key, Uint8Array.of(1));
 }
 
-test('[SYNC-2] the keys of a database that an heir takes over during the count are counted', async () => {
-  await Promise.all([write('heir', 'tea'), write('closed', 'rum')]);
+async function list(): Promise<string[]> {
+  const databases = await indexedDB.databases();
+  return ['new', 'open', 'closed'].filter((node) => databases.some(({ name }) => name === node));
+}
+
+test.each(['open', 'new'])('[SYNC-2] keys that the %s tab takes over during a count are counted', async (heir) => {
+  for (const name of await list()) await deleteDB(name);
+  await Promise.all([write('open', 'tea'), write('closed', 'rum')]);
   const { open } = Log.prototype;
-  const heirIsRead = Promise.withResolvers<void>();
+  const otherIsRead = Promise.withResolvers<void>();
   vi.spyOn(Log.prototype, 'open').mockImplementation(async function (this: Log, ...given) {
-    if (this.database.name === 'heir') return open.apply(this, given).finally(heirIsRead.resolve);
-    await heirIsRead.promise;
-    await write('heir', 'rum');
+    if (this.database.name !== 'closed') return open.apply(this, given).finally(otherIsRead.resolve);
+    await otherIsRead.promise;
+    await write(heir, 'rum');
     await deleteDB('closed');
     return open.apply(this, given);
   });
-  const found = await unsyncedInAll(['heir', 'closed']);
+  const found = await unsyncedInAll(list);
   expect(found.flatMap(({ states }) => states.map(({ key }) => key))).toEqual(['rum', 'tea']);
 });

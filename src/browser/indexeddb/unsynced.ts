@@ -23,11 +23,13 @@ const nothing = (): Unsynced => ({ states: [], secondHand: [], damaged: [] });
 /** The tab of the database may be open. There are no keys if there is no such database. Rejects if it cannot be read. */
 export const unsyncedIn = async (name: string): Promise<Unsynced> => (await unlessGone(name)) ?? nothing();
 
-/** An heir may take one of the databases over meanwhile. Its keys are then in another one, which may have been read before. */
-export async function unsyncedInAll(names: readonly string[]): Promise<Unsynced[]> {
+/** An heir may take one of the databases over meanwhile. Its keys are then in another one, which may be new, or have been read before. */
+export async function unsyncedInAll(list: () => Promise<string[]>, gone: readonly string[] = []): Promise<Unsynced[]> {
+  // The browser lists a database until its deletion has ended.
+  const names = (await list()).filter((name) => !gone.includes(name));
   const found = await Promise.all(names.map(unlessGone));
   if (found.every((each) => each !== undefined)) return found;
-  return unsyncedInAll(names.filter((_, at) => found[at] !== undefined));
+  return unsyncedInAll(list, [...gone, ...names.filter((_, at) => found[at] === undefined)]);
 }
 
 /** Undefined if the database is missing, or being deleted. */
