@@ -195,6 +195,21 @@ test('[SEAL-8] a device that knows the key of another branch stores it, and open
   await within(text.destroy());
 });
 
+test('[SEAL-8] a revocation before the records have loaded stores no later key under the revoked one', async () => {
+  const { hub, disk, ada, newest: revoked } = await revokedRoom(createSealedSecret(), 1);
+  const absent = [await device(hub, revoked), await device(hub, revoked), await device(hub, revoked)];
+  await vi.advanceTimersByTimeAsync(10_000);
+  await within(Promise.all([ada, ...absent].map((store) => store.close())));
+  const again = await device(hub, revoked, disk);
+  await vi.advanceTimersByTimeAsync(1000);
+  await within(revokeInvitation(again));
+  await within(again.put('later', ['tea']));
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(recordsOn(disk)).toHaveLength(1);
+  await within(again.close());
+  await expect(within((await device(hub, revoked, disk)).get('later'))).rejects.toThrow(DecodeError);
+});
+
 test('[SEAL-9] a device stores no later key under a recovered one', async () => {
   const { hub, secrets, newest } = await revokedRoom(createSealedSecret(), 2);
   const old = recovered(secrets[1] ?? '', withNextEpoch(newest));
