@@ -1,8 +1,8 @@
 /** Stories of plain keys beside phones that are locked. */
 import assert from 'node:assert/strict';
-import { openPresence } from '../../src/index.ts';
+import { json, openCollection, openPresence, openStore, pageInvitation } from '../../src/index.ts';
 import { patience } from './onlooker.ts';
-import type { Page } from './page.ts';
+import { type Page, roomName } from './page.ts';
 import { clock, sleep, until } from './platform/clock.ts';
 import { kept, type Story, unkept } from './story.ts';
 import { phoneConnection, type World } from './world.ts';
@@ -170,6 +170,24 @@ export const lockStories: Readonly<Record<string, Story>> = {
       assert.equal(gets.filter((each) => !each?.values.includes('kept')).length, 0);
     },
   ),
+
+  '[KEEP-16] a get does not wait for a silent keeper if its key becomes held meanwhile': kept(async (world) => {
+    const device = await world.found();
+    await world.visit(device, async (page) => {
+      await page.tab.do(() => page.store.put('settings/theme', { name: '.'.repeat(600) }));
+      await world.synced(page);
+    });
+    device.connection.state = 'silent';
+    await world.newTab(device).do(async () => {
+      const invitation = pageInvitation(roomName, { sealed: true });
+      const store = await openStore({ ...invitation, signaling: 'wss://server.invalid/', keep: true, codec: json() });
+      const began = clock.now;
+      const [getting, opening] = [store.get('settings/theme'), openCollection(store, 'settings/')];
+      assert.equal((await getting).values.length, 1);
+      assert.ok(clock.now - began < 500, `the get took ${clock.now - began} ms`);
+      await opening;
+    });
+  }),
 
   '[WATCH-6] a watch that began offline says met when the keeper confirms its value': kept(async (world) => {
     const device = await world.found();
